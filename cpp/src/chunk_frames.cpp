@@ -52,6 +52,7 @@ Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration
         .capabilities(registration.capabilities)
         .rawCapacityBytes(registration.rawCapacityBytes)
         .port(registration.port)
+        .keepsId(codecs::BooleanType::FALSE)
         .putPool(registration.pool);
     putIp(message.ip(), registration.ip);
     const std::int64_t correlationId = identity.writeTo(message.header());

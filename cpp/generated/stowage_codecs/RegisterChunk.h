@@ -124,7 +124,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(138);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(139);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(24);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(3);
@@ -182,7 +182,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(138);
+        return static_cast<std::uint16_t>(139);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -835,6 +835,71 @@ public:
     }
     #endif
 
+    SBE_NODISCARD static const char *keepsIdMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t keepsIdId() SBE_NOEXCEPT
+    {
+        return 7;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t keepsIdSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool keepsIdInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= keepsIdSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t keepsIdEncodingOffset() SBE_NOEXCEPT
+    {
+        return 138;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t keepsIdEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t keepsIdRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 138, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value keepsId() const
+    {
+        if (m_actingVersion < 3)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 138, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    RegisterChunk &keepsId(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 138, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const RegisterChunk &_writer)
@@ -875,6 +940,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << R"("pool": )";
     builder << '"' <<
         writer.getPoolAsJsonEscapedString().c_str() << '"';
+
+    builder << ", ";
+    builder << R"("keepsId": )";
+    builder << '"' << writer.keepsId() << '"';
 
     builder << '}';
 

@@ -48,7 +48,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         this.known = known;
         directory = context.directory;
         protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
-        if (known != null) {
+        if (known != null || directory != null) {
             protocol.register();
         }
     }

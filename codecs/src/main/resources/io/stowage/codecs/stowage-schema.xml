@@ -375,6 +375,7 @@
     <field name="rawCapacityBytes" id="4" type="uint64" description="Raw capacity for the licence, bytes; 0: not known yet"/>
     <field name="port" id="5" type="uint16" description="Port, the natural key together with the ip"/>
     <field name="pool" id="6" type="Name" description="Storage pool; not given: default"/>
+    <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon keeps the chunk's id with the data, and tells it as the sender: if it tells none, its disk is a new one"/>
   </sbe:message>
 
   <sbe:message name="RemoveChunk" id="25" description="Starts the evacuation of a chunk: IN_USE to REMOVING">

@@ -66,6 +66,7 @@ final class CommandDispatcher {
     private final MemberListCommand memberList;
     private final NodeCommands nodeCommands;
     private final PoolCommands poolCommands;
+    private final ChunkPlaces places;
     private final RegisterChunkCommand registerChunk;
     private final ChunkCommands chunkCommands;
     private final IsolationCommands isolationCommands;
@@ -132,7 +133,7 @@ final class CommandDispatcher {
         nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, tables.nodeHealth, replies);
         poolCommands = new PoolCommands(tables.cluster, tables.pools, replies);
         isolationCommands = new IsolationCommands(tables.chunks, tables.nodes, chunkStates, replies);
-        final ChunkPlaces places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, isolationCommands);
+        places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, chunkStates, isolationCommands);
         registerChunk = new RegisterChunkCommand(
                 tables.cluster, topology, tables.nodes, tables.pools, tables.chunks, places, accounting, replies);
         chunkCommands = new ChunkCommands(
@@ -305,6 +306,7 @@ final class CommandDispatcher {
             case RaiseChunkIdsDecoder.TEMPLATE_ID -> {
                 if (tables.cluster.level() >= RulesLevel.V0_3) {
                     clusterCommands.raiseChunkIds(command);
+                    places.doubtAll(command);
                 }
             }
             default -> refuseTemplate(command, templateId);
@@ -414,6 +416,7 @@ final class CommandDispatcher {
         slots.verify();
         quotas.verify();
         chunkStates.verify();
+        places.verify();
         tables.candidates.verify();
     }
 }

@@ -8,9 +8,12 @@ import io.stowage.codecs.CompleteRemovalEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.RemoveChunkEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.RegistrationWriter;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.RulesLevel;
 import org.junit.jupiter.api.AfterEach;
@@ -47,12 +50,7 @@ class ChunkIdentityTest {
 
     @Test
     void shouldGiveNewChunksIdsFromAboveOnceAnOlderCopyWasPutBack() {
-        fixture.apply(
-                0,
-                buffer -> new RaiseChunkIdsEncoder()
-                        .wrapAndApplyHeader(buffer, 0, fixture.headerEncoder)
-                        .firstNewChunk(1_000)
-                        .encodedLength());
+        putBack(1_000);
 
         assertThat(register("10.0.9.9", 0)).isEqualTo(1_000);
         assertThat(register("10.0.9.4", 4)).isEqualTo(4);
@@ -81,11 +79,122 @@ class ChunkIdentityTest {
         assertThat(register("10.0.0.3", 7)).isEqualTo(7);
 
         assertThat(register("10.0.9.1", 0)).isEqualTo(4);
-        assertThat(fixture.registerChunk("10.0.9.8", PORT, Role.CHUNK, 1, 2))
-                .as("the first speaks until it is found silent")
-                .isEqualTo(ResultCode.CONFLICT);
-        silence(1, 3);
         assertThat(register("10.0.9.8", 1)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldMissTheSegmentsOfADisplacedDiskAtOnce() {
+        register("10.0.0.2", 7);
+
+        assertThat(fixture.status().lost()).isEqualTo(1);
+        assertThat(keepAlive(1, 1)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+    }
+
+    @Test
+    void shouldWaitForADiskThatIsDisplacedDuringMaintenance() {
+        fixture.maintenance(1, true);
+
+        register("10.0.0.2", 7);
+
+        assertThat(fixture.status().disconnected()).isEqualTo(1);
+        assertThat(fixture.status().lost()).isZero();
+    }
+
+    @Test
+    void shouldCountASilentChunkForTheNodeThatItMovesTo() {
+        silence(2, 1, 3);
+
+        register("10.0.9.2", 2);
+
+        fixture.engine.verify();
+    }
+
+    @Test
+    void shouldNotTakeAnEmptyDiskForOneThatCarriedItsId() {
+        assertThat(claim("10.0.0.2", 0, 2)).as("a daemon begins to keep its id").isEqualTo(1);
+        keepAlive(1, 2);
+
+        assertThat(claim("10.0.0.2", 0, 3)).isEqualTo(4);
+        assertThat(claim("10.0.0.2", 0, 3)).as("the reply was lost").isEqualTo(4);
+        assertThat(claim("10.0.0.2", 0, 4)).as("replaced before it was heard").isEqualTo(5);
+        assertThat(fixture.status().lost()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldGiveAPlaceThatAnOperatorRegisteredToOneDiskOnly() {
+        remove(3);
+        fixture.registerChunk("10.0.9.4", PORT);
+        fixture.registerChunk("10.0.9.5", PORT);
+
+        assertThat(claim("10.0.9.4", 0, 2)).isEqualTo(4);
+        assertThat(fixture.registerChunk("10.0.9.4", PORT, Role.CHUNK, 3, 3)).isEqualTo(ResultCode.CONFLICT);
+        putBack(1_000);
+        assertThat(claim("10.0.9.5", 0, 2)).as("5 may be taken since the copy").isEqualTo(1_000);
+    }
+
+    @Test
+    void shouldFollowADiskThatMovedBeforeItWasHeard() {
+        assertThat(claim("10.0.9.4", 0, 2)).isEqualTo(4);
+
+        assertThat(claim("10.0.9.5", 4, 3)).isEqualTo(4);
+    }
+
+    @Test
+    void shouldHearOnlyTheCloneThatRegisteredLast() {
+        silence(2, 1, 3);
+        claim("10.0.0.3", 2, 9);
+        claim("10.0.9.2", 2, 5);
+
+        assertThat(keepAlive(2, 9)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(keepAlive(2, 5)).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldHaveACloneOfTheSameIncarnationTakeAnother() {
+        silence(2, 1, 3);
+        claim("10.0.0.3", 2, 9);
+
+        assertThat(tryClaim("10.0.9.2", 2, 9)).isEqualTo(ResultCode.FENCED);
+        assertThat(fixture.reason()).isEqualTo(Reason.INCARNATION_TOO_OLD);
+        assertThat(claim("10.0.9.2", 2, 10)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldAskWhereDisksAreOnceAnOlderCopyWasPutBack() {
+        claim("10.0.0.3", 2, 1);
+
+        putBack(1_000);
+
+        assertThat(fixture.status().disconnected()).isEqualTo(1);
+        assertThat(keepAlive(1, 1)).as("known by its address").isEqualTo(ResultCode.OK);
+        assertThat(keepAlive(2, 1)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(claim("10.0.9.2", 2, 1)).isEqualTo(2);
+        assertThat(keepAlive(2, 1)).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldNotGiveIdsAgainWhereTheClockIsBehindThem() {
+        putBack(1_000);
+        assertThat(register("10.0.9.4", 0)).isEqualTo(1_000);
+
+        putBack(1_000);
+        assertThat(register("10.0.9.5", 1_001)).as("given since the copy").isEqualTo(1_001);
+        putBack(500);
+        assertThat(register("10.0.9.6", 0)).isGreaterThan(100_000);
+    }
+
+    @Test
+    void shouldKeepRemovedChunksOutOnceAnOlderCopyWasPutBack() {
+        assertThat(register("10.0.9.4", 0)).isEqualTo(4);
+        remove(4);
+        putBack(1_000);
+        remove(3);
+
+        for (final int removed : new int[] {3, 4}) {
+            assertThat(fixture.registerChunk("10.0.0.4", PORT, Role.CHUNK, removed, 2))
+                    .isEqualTo(ResultCode.CONFLICT);
+            assertThat(fixture.reason()).isEqualTo(Reason.CHUNK_REMOVED);
+        }
     }
 
     @Test
@@ -118,6 +227,34 @@ class ChunkIdentityTest {
     private int register(final String ip, final int had) {
         assertThat(fixture.registerChunk(ip, PORT, Role.CHUNK, had, 2)).isEqualTo(ResultCode.OK);
         return fixture.chunk();
+    }
+
+    /** Registers as a daemon that keeps the id on its disk. */
+    private int claim(final String ip, final int had, final long incarnation) {
+        assertThat(tryClaim(ip, had, incarnation)).isEqualTo(ResultCode.OK);
+        return fixture.chunk();
+    }
+
+    private ResultCode tryClaim(final String ip, final int had, final long incarnation) {
+        return fixture.send(buffer -> {
+            final RegisterChunkEncoder encoder =
+                    new RegistrationWriter().chunk(buffer, IpAddresses.parse(ip), PORT, "");
+            fixture.header(encoder.header(), Role.CHUNK, had, incarnation);
+            return encoder.keepsId(BooleanType.TRUE).encodedLength();
+        });
+    }
+
+    private ResultCode keepAlive(final int chunk, final long incarnation) {
+        return fixture.keepAlive(chunk, incarnation, -1, 20 * GIB, 0);
+    }
+
+    private void putBack(final int firstNewChunk) {
+        fixture.apply(
+                0,
+                buffer -> new RaiseChunkIdsEncoder()
+                        .wrapAndApplyHeader(buffer, 0, fixture.headerEncoder)
+                        .firstNewChunk(firstNewChunk)
+                        .encodedLength());
     }
 
     /** One chunk is silent until that counts, and the others are not. */

@@ -39,11 +39,16 @@ final class ChunkFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + node.encodedLength();
     }
 
-    int registerChunk(final CommandIdentity identity, final long correlationId, final ChunkRegistration registration) {
+    int registerChunk(
+            final CommandIdentity identity,
+            final long correlationId,
+            final ChunkRegistration registration,
+            final boolean keepsId) {
         final RegisterChunkEncoder chunk = registrations
                 .chunk(buffer, IpAddresses.parse(registration.ip()), registration.port(), registration.pool())
                 .capabilities(registration.capabilities())
-                .rawCapacityBytes(registration.rawCapacityBytes());
+                .rawCapacityBytes(registration.rawCapacityBytes())
+                .keepsId(keepsId ? BooleanType.TRUE : BooleanType.FALSE);
         identity.writeTo(chunk.header(), correlationId);
         return MessageHeaderEncoder.ENCODED_LENGTH + chunk.encodedLength();
     }

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ChunkProtocol {
+    private static final int SPREAD_FACTOR = 1_021;
+    private static final int SPREAD_MASK = 0x7FFF;
+
     private final ChunkSettings settings;
     private final ChunkRegistration registration;
     private final CommandIdentity identity;
@@ -57,6 +60,8 @@ public final class ChunkProtocol {
     private long dueNs;
     private boolean wantsPeers;
     private boolean isToRegister;
+    private boolean keepsId;
+    private boolean isJustRegistered;
     private boolean isAccepted;
     private boolean capabilitiesKnown;
     private long enabledCapabilities;
@@ -100,8 +105,12 @@ public final class ChunkProtocol {
         }
     }
 
-    /** Registers in the next session though it has an id, which it tells: what it is registered with may have changed since. */
+    /**
+     * Says that the chunk's id is kept with its data. It registers in the next session even if it has an id, for the disk may have moved; if it has none, the disk is
+     * a new one, whichever was at its address before.
+     */
     public void register() {
+        keepsId = true;
         isToRegister = true;
     }
 
@@ -268,7 +277,7 @@ public final class ChunkProtocol {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
-        final int length = frames.registerChunk(identity, correlationId, registration);
+        final int length = frames.registerChunk(identity, correlationId, registration, keepsId);
         return send(out, length, correlationId, ChunkState.AWAIT_CHUNK, nowNs);
     }
 
@@ -335,6 +344,7 @@ public final class ChunkProtocol {
         identity.sender((int) reply.chunk());
         state = ChunkState.REOPEN;
         isToRegister = false;
+        isJustRegistered = true;
         listener.onRegistered(identity.sender(), (int) reply.node());
         onCapabilities(enabled);
     }
@@ -350,6 +360,7 @@ public final class ChunkProtocol {
             awaitedCorrelationId = 0;
         }
         isAccepted = true;
+        isJustRegistered = false;
         if (result == ResultCode.PARTIAL) {
             listener.onUnlicensed(reply.expected(), reply.found());
         }
@@ -377,7 +388,11 @@ public final class ChunkProtocol {
             }
         } else if (reason == Reason.INCARNATION_TOO_OLD && !isAccepted) {
             // A chunk that has just started is the newest, whatever the clock said that gave it its incarnation.
-            identity.incarnation(expected + 1);
+            identity.incarnation(expected + 1 + (keepsId ? spread() : 0));
+            if (keepsId) {
+                // The server hears only the incarnation that has registered.
+                state = ChunkState.REGISTER_NODE;
+            }
             dueNs = nowNs;
         } else if (isFinal(result, reason)) {
             refusal = new Refusal(result, reason, expected, found, true);
@@ -388,6 +403,11 @@ public final class ChunkProtocol {
             retry(result, reason, nowNs);
             listener.onRefused(result, reason, expected, found);
         }
+    }
+
+    /** So that clones at several addresses, which are told the same incarnation, do not all take the same next one. */
+    private int spread() {
+        return (registration.ip().hashCode() * SPREAD_FACTOR + registration.port()) & SPREAD_MASK;
     }
 
     private void retry(final ResultCode result, final Reason reason, final long nowNs) {
@@ -407,8 +427,9 @@ public final class ChunkProtocol {
                     forgetFences();
                 } else if (result == ResultCode.UNKNOWN_CHUNK) {
                     // It names the id that it had: a state that was started afresh lets it keep it.
+                    // Two disks of one identity would take it from each other for ever, if neither waited.
                     forgetFences();
-                    dueNs = nowNs;
+                    dueNs = keepsId && isJustRegistered ? nowNs + settings.retryDelayNs() : nowNs;
                     state = ChunkState.REGISTER_NODE;
                 }
             }

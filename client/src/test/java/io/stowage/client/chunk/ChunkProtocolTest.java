@@ -7,6 +7,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.KeepAliveDecoder;
@@ -283,6 +284,61 @@ class ChunkProtocolTest {
         deliver(protocol, server.command(correlationId, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, 7));
         assertThat(protocol.state()).isEqualTo(ChunkState.REGISTER_NODE);
         assertThat(protocol.chunk()).as("the id that it would like to keep").isEqualTo(7);
+    }
+
+    @Test
+    void shouldSayThatItKeepsItsIdAndLetACloneThatTookItSpeakFirst() {
+        // given
+        final ChunkProtocol protocol = protocol(7, this::measure);
+        protocol.register();
+        protocol.onConnected(sent);
+        protocol.poll(nowNs);
+        deliver(
+                protocol,
+                server.registerNode(sent.take(RegisterNodeDecoder.TEMPLATE_ID).correlationId(), 4));
+        protocol.poll(nowNs);
+        final SentFrames.Frame chunk = sent.take(RegisterChunkDecoder.TEMPLATE_ID);
+        assertThat(new RegisterChunkDecoder()
+                        .wrapAndApplyHeader(chunk.buffer(), 0, chunk.header())
+                        .keepsId())
+                .isEqualTo(BooleanType.TRUE);
+        deliver(protocol, server.registerChunk(chunk.correlationId(), 7, 4));
+        protocol.onDisconnected();
+        protocol.onConnected(sent);
+        protocol.poll(nowNs);
+
+        // when
+        final long correlationId = takeKeepAlive().header().correlationId();
+        deliver(protocol, server.command(correlationId, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, 7));
+
+        // then
+        protocol.poll(nowNs);
+        assertThat(sent.isEmpty()).isTrue();
+        protocol.poll(nowNs + SECOND_NS);
+        sent.take(RegisterNodeDecoder.TEMPLATE_ID);
+    }
+
+    @Test
+    void shouldRegisterUnderARaisedIncarnationThatNoCloneTakesToo() {
+        assertThat(List.of(raised("10.0.0.1", 1), raised("10.0.0.1", 2), raised("10.0.0.2", 1)))
+                .doesNotHaveDuplicates()
+                .allMatch(incarnation -> incarnation > 8);
+    }
+
+    private long raised(final String ip, final int port) {
+        final ChunkProtocol protocol = new ChunkProtocol(
+                ChunkSettings.DEFAULTS,
+                new ChunkRegistration("n1", ip, "", "", "", port, "", 0, 0),
+                new CommandIdentity(Role.CHUNK, 7, 2),
+                this::measure,
+                new Listener());
+        protocol.onConnected(sent);
+        protocol.register();
+        protocol.poll(nowNs);
+        final long correlationId = takeKeepAlive().header().correlationId();
+        deliver(protocol, server.command(correlationId, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 8, 2));
+        protocol.poll(nowNs);
+        return sent.take(RegisterNodeDecoder.TEMPLATE_ID).command().incarnation();
     }
 
     @Test

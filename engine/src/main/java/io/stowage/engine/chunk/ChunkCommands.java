@@ -194,6 +194,7 @@ public final class ChunkCommands {
         accounting.close(chunk);
         slots.chunkRemoved(chunk);
         quotas.chunkRemoved(command, chunk);
+        cluster.chunkRemoved(chunks.id(chunk));
         chunks.remove(chunk);
     }
 

@@ -1,5 +1,7 @@
 package io.stowage.engine.chunk;
 
+import io.stowage.codecs.Health;
+import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeHealthTable;
@@ -9,11 +11,12 @@ import io.stowage.engine.table.RowTable;
 /** On which node each chunk stands. An address is a property that changes: who a chunk is, its disk says. */
 public final class ChunkPlaces {
     /** Port of a chunk whose disk is nobody knows where: another one has taken its place. */
-    private static final int NOWHERE = 0;
+    static final int NOWHERE = 0;
 
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final NodeHealthTable paths;
+    private final ChunkStates states;
     private final IsolationCommands isolation;
 
     /**
@@ -22,16 +25,19 @@ public final class ChunkPlaces {
      * @param chunks    chunks.
      * @param nodes     machines.
      * @param paths     with the chunks that speak for nodes, and the nodes that are isolated.
+     * @param states    to change.
      * @param isolation for nodes in maintenance.
      */
     public ChunkPlaces(
             final ChunkTable chunks,
             final NodeTable nodes,
             final NodeHealthTable paths,
+            final ChunkStates states,
             final IsolationCommands isolation) {
         this.chunks = chunks;
         this.nodes = nodes;
         this.paths = paths;
+        this.states = states;
         this.isolation = isolation;
     }
 
@@ -68,21 +74,71 @@ public final class ChunkPlaces {
             nodes.firstChunk(node, next);
         }
         nodes.addChunks(node, -1);
-        if (paths.speaker(node) == chunk) {
-            paths.speaker(node, RowTable.NONE);
-        }
+        endSpeaking(chunk);
     }
 
     /** The disk of a chunk is at another address now. */
     void move(final CommandContext command, final int chunk, final int node, final int port) {
+        if (!chunks.isPresent(chunk)) {
+            nodes.addSilentChunks(chunks.node(chunk), -1);
+            nodes.addSilentChunks(node, 1);
+        }
         leave(chunk);
         chunks.place(chunk, node, port);
         isolation.isolate(command, chunk, ChunkTable.MAINTENANCE_BIT | ChunkTable.NETWORK_BIT, false);
         join(command, chunk);
     }
 
-    /** Another disk is where that of a chunk was. */
-    void displace(final int chunk) {
-        chunks.place(chunk, chunks.node(chunk), NOWHERE);
+    /** Another disk is where that of a chunk was: its segments are missing at once, unless its node is being worked on. */
+    void displace(final CommandContext command, final int chunk) {
+        final int node = chunks.node(chunk);
+        chunks.place(chunk, node, NOWHERE);
+        endSpeaking(chunk);
+        if (!nodes.inMaintenance(node)) {
+            states.health(command, chunk, Health.LOST);
+        } else if (chunks.isPresent(chunk)) {
+            states.health(command, chunk, Health.DISCONNECTED);
+        }
+    }
+
+    /**
+     * An older copy of the state was put back. Disks that carry their ids may have moved since it was made: each is silent until its daemon has said where it is.
+     *
+     * @param command that says so.
+     */
+    public void doubtAll(final CommandContext command) {
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.isUsed(chunk) && chunks.claim(chunk) != Claim.ANYBODY) {
+                chunks.claim(chunk, Claim.NOBODY);
+                if (chunks.isPresent(chunk) && chunks.incarnation(chunk) != 0) {
+                    states.health(command, chunk, Health.DISCONNECTED);
+                }
+            }
+        }
+    }
+
+    /** Counts the chunks of each node anew, and the silent ones among them. */
+    public void verify() {
+        for (int node = 0; node < nodes.highWater(); node++) {
+            if (!nodes.isUsed(node)) {
+                continue;
+            }
+            int count = 0;
+            int silent = 0;
+            for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
+                Invariant.checkEquals(node, chunks.node(chunk), "node of a chunk", chunk);
+                count++;
+                silent += chunks.isPresent(chunk) ? 0 : 1;
+            }
+            Invariant.checkEquals(count, nodes.chunks(node), "chunks of a node", node);
+            Invariant.checkEquals(silent, nodes.silentChunks(node), "silent chunks of a node", node);
+        }
+    }
+
+    private void endSpeaking(final int chunk) {
+        final int node = chunks.node(chunk);
+        if (paths.speaker(node) == chunk) {
+            paths.speaker(node, RowTable.NONE);
+        }
     }
 }

@@ -83,6 +83,9 @@ public final class KeepAliveCommand {
         } else if (incarnation < chunks.incarnation(chunk)) {
             replies.send(
                     command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, chunks.incarnation(chunk), incarnation);
+        } else if (chunks.port(chunk) == ChunkPlaces.NOWHERE || !Claim.admits(chunks.claim(chunk), incarnation)) {
+            // Where its disk is, is not known: every client registers upon this answer, and so tells.
+            replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, keepAlive.chunk());
         } else if (isSuperseded(command, chunk)) {
             // A measurement that was overtaken would count too little.
             replies.send(

@@ -1,10 +1,11 @@
 package io.stowage.engine.chunk;
 
-import io.stowage.codecs.Health;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RegisterChunkDecoder;
 import io.stowage.codecs.RegisterChunkReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
@@ -28,6 +29,7 @@ import io.stowage.engine.topology.Topology;
  * <pre>
  *  the id that it tells    where it registers          what it is
  *  none                    free, or a chunk is there   a new chunk, or that one
+ *  none, but would keep it one that has its id on disk a new chunk; the other one's disk is nobody knows where
  *  of a chunk              there, or free              that chunk, from now on there
  *  of a chunk              another one is there        that chunk; the other one's disk is nobody knows where
  *  of one that speaks      elsewhere                   refused: two disks carry one identity
@@ -35,7 +37,7 @@ import io.stowage.engine.topology.Topology;
  *  never given here        free, or a chunk is there   a chunk of that id: this state is older than it
  * </pre>
  *
- * Up to level 2 of the rules address and port count alone, and an id is heeded after a start afresh only.
+ * A daemon that keeps the id on its disk {@linkplain Claim claims} the chunk. Up to level 2 of the rules address and port count alone, and an id is heeded after a start afresh only.
  */
 public final class RegisterChunkCommand {
     private static final int DEFAULT_POOL_ROW = 0;
@@ -117,15 +119,20 @@ public final class RegisterChunkCommand {
             final int there = node == RowTable.NONE ? RowTable.NONE : chunks.findByEndpoint(node, port);
             final int had =
                     cluster.level() >= RulesLevel.V0_3 ? (int) command.header().sender() : NO_ID;
-            final int of = had == NO_ID ? there : chunks.findById(had);
-            final int known = of == RowTable.NONE && isRegisteredAgain(had, there) ? there : of;
+            final int of = had == NO_ID ? RowTable.NONE : chunks.findById(had);
+            final int known = of == RowTable.NONE && isTheOneThere(command, had, there) ? there : of;
             if (known == RowTable.NONE) {
-                if (had != NO_ID && cluster.hasGivenChunkId(had)) {
+                if (had != NO_ID && cluster.isRemovedChunkId(had)) {
                     replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, Integer.toUnsignedLong(had));
                 } else {
                     create(command, node, there, ipHigh, ipLow, port, pool, rawCapacityBytes);
                 }
-            } else if (known != there && chunks.isPresent(known)) {
+            } else if (known != there && keepsId(command) && hasClaimed(command, known)) {
+                // Clones that start in the same millisecond: their keepalives could not be told apart. This one takes
+                // the next incarnation.
+                final long incarnation = command.header().incarnation();
+                replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
+            } else if (known != there && isHeld(command, known)) {
                 replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(had));
             } else if (chunks.pool(known) != pool && namesPool) {
                 replies.send(
@@ -140,10 +147,11 @@ public final class RegisterChunkCommand {
                     return;
                 }
                 if (known != there) {
-                    displace(there);
+                    displace(command, there);
                     places.move(command, known, newNode, port);
                     topology.changed(command);
                 }
+                claim(command, known, known != there);
                 grow(known, rawCapacityBytes - chunks.rawCapacityBytes(known));
                 if (!areUnknown) {
                     chunks.capabilities(known, ToldCapabilities.counting(command, cluster, capabilities));
@@ -153,17 +161,64 @@ public final class RegisterChunkCommand {
         }
     }
 
-    /** An operator registered the place of a chunk that was removed, and nothing was heard from there: whoever comes is welcome. */
-    private boolean isRegisteredAgain(final int had, final int there) {
-        return there != RowTable.NONE
-                && cluster.hasGivenChunkId(had)
-                && chunks.health(there) == Health.INITIALIZING.value()
-                && chunks.spaceRows(there) == 0;
+    /** Whether a disk that tells no id, or that of no chunk, is the chunk at its address. */
+    private boolean isTheOneThere(final CommandContext command, final int had, final int there) {
+        if (there == RowTable.NONE) {
+            return false;
+        }
+        if (had != NO_ID) {
+            return cluster.isRemovedChunkId(had) && (isVacant(there) || isRepeated(command, there));
+        }
+        // A daemon that has kept no id so far begins to: its disk cannot be told from a new one.
+        final boolean isKnownByAddress = chunks.claim(there) == Claim.ANYBODY && !isNeverHeard(there);
+        return !keepsId(command) || isKnownByAddress || isVacant(there) || isRepeated(command, there);
     }
 
-    private void displace(final int chunk) {
+    /** An operator registered the place, and no disk has taken it. An older copy of the state cannot know that. */
+    private boolean isVacant(final int chunk) {
+        return chunks.claim(chunk) == Claim.ANYBODY
+                && isNeverHeard(chunk)
+                && chunks.spaceRows(chunk) == 0
+                && cluster.hasGivenChunkId(chunks.id(chunk));
+    }
+
+    /** The process that was given this chunk asks again, or its request comes late, over a session that it has left. */
+    private boolean isRepeated(final CommandContext command, final int chunk) {
+        return hasClaimed(command, chunk)
+                && (isNeverHeard(chunk) || command.sessionId() < accounting.measuredOver(chunk));
+    }
+
+    /** Whether a chunk stays where it is. One that was never heard may go to a claim: that shuts out whoever registered it before. */
+    private boolean isHeld(final CommandContext command, final int chunk) {
+        return chunks.isPresent(chunk) && !(isNeverHeard(chunk) && keepsId(command));
+    }
+
+    private boolean hasClaimed(final CommandContext command, final int chunk) {
+        return chunks.claim(chunk) == Claim.of(command.header().incarnation());
+    }
+
+    private boolean isNeverHeard(final int chunk) {
+        return chunks.incarnation(chunk) == 0;
+    }
+
+    private boolean keepsId(final CommandContext command) {
+        return cluster.level() >= RulesLevel.V0_3
+                && command.header().role() == Role.CHUNK
+                && registerChunk.keepsId() == BooleanType.TRUE;
+    }
+
+    /** An operator's word does not speak for a daemon: where it moves a chunk that was claimed, the daemon has to confirm it. */
+    private void claim(final CommandContext command, final int chunk, final boolean isMoved) {
+        if (command.header().role() == Role.CHUNK) {
+            chunks.claim(chunk, keepsId(command) ? Claim.of(command.header().incarnation()) : Claim.ANYBODY);
+        } else if (isMoved && chunks.claim(chunk) != Claim.ANYBODY) {
+            chunks.claim(chunk, Claim.NOBODY);
+        }
+    }
+
+    private void displace(final CommandContext command, final int chunk) {
         if (chunk != RowTable.NONE) {
-            places.displace(chunk);
+            places.displace(command, chunk);
         }
     }
 
@@ -204,8 +259,9 @@ public final class RegisterChunkCommand {
         if (node == RowTable.NONE) {
             return;
         }
-        displace(there);
+        displace(command, there);
         final int chunk = chunks.create(newId(command), node, port, pool);
+        claim(command, chunk, false);
         accounting.open(chunk);
         chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, registerChunk.capabilities()));
         chunks.rawCapacityBytes(chunk, rawCapacityBytes);

@@ -91,10 +91,7 @@ public final class ClusterCommands {
      */
     public void raiseChunkIds(final CommandContext command) {
         raiseChunkIds.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final int first = (int) raiseChunkIds.firstNewChunk();
-        if (!cluster.hasGivenChunkId(first)) {
-            cluster.newChunkIdsFrom(first);
-        }
+        cluster.raiseChunkIds((int) raiseChunkIds.firstNewChunk());
     }
 
     /**

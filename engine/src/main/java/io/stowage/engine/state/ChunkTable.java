@@ -12,7 +12,7 @@ import io.stowage.engine.table.TableMemory;
  *
  * <pre>
  *    0 id                4 node row + 1     8 pool row + 1     12 port u16 | admin u8 | health u8
- *   16 isolation u8 | tiers u8 | zeros     20 excused at, s of the clock without pauses
+ *   16 isolation u8 | tiers u8 | claim u16 20 excused at, s of the clock without pauses
  *   24 incarnation      32 last keepalive, ms of the log's clock
  *   40 alive at, ms of the clock without pauses               48 newest acknowledged position
  *   56 capabilities     64 raw capacity
@@ -40,7 +40,8 @@ public final class ChunkTable extends RowTable {
     private static final int HEALTH = ADMIN_STATE + Byte.BYTES;
     private static final int ISOLATION = HEALTH + Byte.BYTES;
     private static final int TIERS = ISOLATION + Byte.BYTES;
-    private static final int EXCUSED_AT = 20;
+    private static final int CLAIM = TIERS + Byte.BYTES;
+    private static final int EXCUSED_AT = CLAIM + Short.BYTES;
     private static final int INCARNATION = 24;
     private static final int LAST_KEEPALIVE = INCARNATION + Long.BYTES;
     private static final int ALIVE_AT = LAST_KEEPALIVE + Long.BYTES;
@@ -576,6 +577,16 @@ public final class ChunkTable extends RowTable {
      */
     public void addSpaceRows(final int row, final int delta) {
         buffer.putInt(offset(row) + SPACE_ROWS, spaceRows(row) + delta);
+    }
+
+    /** {@return which process may keep a chunk alive; 0: any} */
+    public int claim(final int row) {
+        return buffer.getShort(offset(row) + CLAIM) & 0xFFFF;
+    }
+
+    /** Notes which process may keep a chunk alive. */
+    public void claim(final int row, final int claim) {
+        buffer.putShort(offset(row) + CLAIM, (short) claim);
     }
 
     private static long endpoint(final int node, final int port) {

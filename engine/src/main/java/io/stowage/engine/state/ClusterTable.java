@@ -1,5 +1,6 @@
 package io.stowage.engine.state;
 
+import io.stowage.engine.Limits;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
@@ -20,6 +21,7 @@ import io.stowage.engine.table.TableMemory;
  *                                208 nodes with a poor network that are too many to be isolated | behind a poor uplink
  *                                216 held capabilities    224 enabled ones of extent managers    232 held ones of these
  *                                240 how long a reposition takes, ms, times 16
+ *  from level 3 on:              248 chunks removed so far    256 ids of the last 256 of them
  * </pre>
  *
  * All times are milliseconds of the log's clock, all sums bytes.
@@ -63,11 +65,14 @@ public final class ClusterTable extends RowTable {
     private static final int EM_CAPABILITIES = HELD_CAPABILITIES + Long.BYTES;
     private static final int HELD_EM_CAPABILITIES = EM_CAPABILITIES + Long.BYTES;
     private static final int REPOSITION_MS = HELD_EM_CAPABILITIES + Long.BYTES;
+    private static final int REMOVALS = REPOSITION_MS + Long.BYTES;
+    private static final int REMOVED_IDS = REMOVALS + Long.BYTES;
+    private static final int KEPT_REMOVED_IDS = 256;
 
     /** A reposition counts as one of so many in the mean. */
     private static final int MEAN_OF = 16;
 
-    private static final int[] ROW_LENGTHS = {REPOSITIONS, REPOSITION_MS + Long.BYTES};
+    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES};
 
     private final int row;
 
@@ -185,6 +190,16 @@ public final class ClusterTable extends RowTable {
     public void newChunkIdsFrom(final int chunkId) {
         buffer.putInt(row + FIRST_NEW_CHUNK, chunkId);
         buffer.putInt(row + NEXT_CHUNK_ID, chunkId);
+    }
+
+    /**
+     * The state is an older copy: the ids that it would give next may have been given since.
+     *
+     * @param chunkId from which on none was given, by the host's clock. Where this state is beyond it, that clock is behind, and as many ids are left out as there can be chunks.
+     */
+    public void raiseChunkIds(final int chunkId) {
+        final int next = buffer.getInt(row + NEXT_CHUNK_ID);
+        newChunkIdsFrom(Integer.compareUnsigned(chunkId, next) > 0 ? chunkId : next + Limits.MAX_CHUNKS);
     }
 
     /**
@@ -417,6 +432,30 @@ public final class ClusterTable extends RowTable {
      */
     public boolean hasGivenChunkId(final int chunkId) {
         return !isFromBefore(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
+    }
+
+    /** Notes the id of a chunk that is removed: after a restore or a start afresh, nothing else tells it from that of a chunk which is yet to come back. */
+    public void chunkRemoved(final int chunkId) {
+        if (level() >= RulesLevel.V0_3) {
+            final long removals = buffer.getLong(row + REMOVALS);
+            buffer.putInt(row + REMOVED_IDS + (int) (removals % KEPT_REMOVED_IDS) * Integer.BYTES, chunkId);
+            buffer.putLong(row + REMOVALS, removals + 1);
+        }
+    }
+
+    /**
+     * Whether an id that no chunk has is that of a removed one.
+     *
+     * @param chunkId not 0.
+     * @return true if this state has given it, or has removed it not long ago.
+     */
+    public boolean isRemovedChunkId(final int chunkId) {
+        for (int i = 0; i < KEPT_REMOVED_IDS; i++) {
+            if (buffer.getInt(row + REMOVED_IDS + i * Integer.BYTES) == chunkId) {
+                return true;
+            }
+        }
+        return hasGivenChunkId(chunkId);
     }
 
     /**
