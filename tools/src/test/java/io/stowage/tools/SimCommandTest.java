@@ -47,6 +47,18 @@ class SimCommandTest {
     }
 
     @Test
+    void shouldRunHistoriesOfDisks() {
+        // when
+        final JsonNode json =
+                Cli.run("sim", "--disks", "--seeds", "5", "--json").json();
+
+        // then
+        assertThat(json.get("steps").longValue()).isEqualTo(5 * 400);
+        assertThat(json.get("faults").propertyNames()).contains("disks swapped", "older copy put back");
+        assertThat(json.get("violations").isEmpty()).isTrue();
+    }
+
+    @Test
     void shouldNameAFreshSeed() {
         // when
         final String text = Cli.run("sim", "--steps", "20").text();

@@ -22,6 +22,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.sim.model.Terms;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,6 +45,13 @@ final class EngineView {
 
     /** One row of the chunk list. */
     record ChunkRow(int node, int pool, AdminState adminState, boolean ready) {}
+
+    /** Where the engine says that a chunk is, and whether it says that it is alive there. */
+    record PlaceRow(int chunk, int node, String ip, int port, Health health) {
+        boolean isAlive() {
+            return health == Health.HEALTHY || health == Health.WARNING;
+        }
+    }
 
     /** A tier of a pool: what new data may still take, and what it leaves. */
     record HeadroomRow(
@@ -139,16 +147,29 @@ final class EngineView {
         return row == null ? NOTHING : row.of(priority);
     }
 
-    Map<Integer, ChunkRow> chunks() {
+    private ChunksReplyDecoder.RowsDecoder chunkRows() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final ChunksQueryEncoder encoder = Blank.message(new ChunksQueryEncoder(), buffer, messageHeader);
         address(encoder.header());
         encoder.after(0).pageSize(0);
         final DirectBuffer reply = ask(buffer, encoder.encodedLength());
-        final Map<Integer, ChunkRow> chunks = new TreeMap<>();
-        for (final ChunksReplyDecoder.RowsDecoder row : new ChunksReplyDecoder()
+        return new ChunksReplyDecoder()
                 .wrapAndApplyHeader(reply, 0, replyHeader)
-                .rows()) {
+                .rows();
+    }
+
+    List<PlaceRow> places() {
+        final List<PlaceRow> places = new ArrayList<>();
+        for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
+            final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
+            places.add(new PlaceRow((int) row.chunk(), (int) row.node(), ip, row.port(), row.health()));
+        }
+        return places;
+    }
+
+    Map<Integer, ChunkRow> chunks() {
+        final Map<Integer, ChunkRow> chunks = new TreeMap<>();
+        for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
             final boolean ready = row.adminState() == AdminState.IN_USE
                     && row.health() == Health.HEALTHY
                     && row.isolation() == Isolation.NONE;

@@ -20,6 +20,25 @@ final class Journal {
 
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<Snapshot> snapshots = new ArrayList<>();
+    private final Limits limits;
+    private final int level;
+
+    Journal() {
+        this(Limits.small(), RulesLevel.NEWEST);
+    }
+
+    Journal(final Limits limits, final int level) {
+        this.limits = limits;
+        this.level = level;
+    }
+
+    /** A backup: it stays as it is while this one goes on. */
+    Journal copy() {
+        final Journal copy = new Journal(limits, level);
+        copy.entries.addAll(entries);
+        copy.snapshots.addAll(snapshots);
+        return copy;
+    }
 
     void append(final long position, final long timestampMs, final long sessionId, final DirectBuffer frame) {
         entries.add(new LogEntry(position, timestampMs, sessionId, frame));
@@ -56,13 +75,13 @@ final class Journal {
 
     /** A fresh engine with the whole log applied. */
     Engine fromZero() {
-        return applied(new Engine(Limits.small(), RulesLevel.NEWEST), 0);
+        return applied(new Engine(limits, level), 0);
     }
 
     /** A fresh engine with a snapshot loaded and the tail applied; 0: the newest snapshot. */
     Engine fromSnapshot(final int age) {
         final Snapshot snapshot = snapshots.get(snapshots.size() - 1 - age);
-        final Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        final Engine engine = new Engine(limits, level);
         engine.load(snapshot.bytes(), 0, snapshot.bytes().capacity());
         return applied(engine, snapshot.entries());
     }

@@ -2,7 +2,9 @@ package io.stowage.tools.sim;
 
 import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.MutationCheck;
+import io.stowage.sim.simulation.DiskSimulation;
 import io.stowage.sim.simulation.Mistake;
+import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.tools.OptionFigures;
 import io.stowage.tools.Stowage;
@@ -59,8 +61,18 @@ public final class Sim implements Callable<Integer> {
                     "Seed after seed until the time is over or Ctrl-C, one simulation a thread; prints the totals.")
     private @Nullable Double swarmMinutes;
 
-    @Option(names = "--steps", paramLabel = "N", description = "Steps of work and faults of each seed. Default: 20000.")
+    @Option(
+            names = "--steps",
+            paramLabel = "N",
+            description = "Steps of work and faults of each seed. Default: 20000, with --disks 400.")
     private int steps = STEPS;
+
+    @Option(
+            names = "--disks",
+            description =
+                    "Histories of another kind: disks are replaced, swapped, moved and cloned, nodes renumbered, older"
+                            + " copies of the state put back. No segment may be looked for on the wrong disk.")
+    private boolean disks;
 
     @Option(names = "--chunks", paramLabel = "N", description = "Chunks, two a node. Default: 10.")
     private int chunks = SimulationOptions.CHUNKS;
@@ -115,13 +127,20 @@ public final class Sim implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
+        if (disks && !spec.commandLine().getParseResult().hasMatchedOption("--steps")) {
+            steps = DiskSimulation.STEPS;
+        }
+        if (disks) {
+            checkDisks();
+        }
         final Terminal terminal = Stowage.of(spec).terminal();
         final int workers = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
         if (mutations || fault != null) {
             final int most = seeds == null ? MUTATION_SEEDS : (int) seeds.to();
             return new MutationReport(terminal, json, most, steps).run(faults(), workers, shrinks && fault != null);
         }
-        final SimReport report = new SimReport(terminal, json, shrinks, this::options);
+        final SimReport report = new SimReport(
+                terminal, json, shrinks && !disks, this::options, disks ? DiskSimulation::run : Simulation::run);
         if (seeds == null && swarmMinutes == null) {
             return report.one(firstSeed(), seed == null);
         }
@@ -188,6 +207,18 @@ public final class Sim implements Callable<Integer> {
         }
         if (threads != null && (threads < 1 || threads > THREADS_MAX)) {
             throw wrong("--threads must be between 1 and " + THREADS_MAX + ", not " + threads);
+        }
+    }
+
+    private void checkDisks() {
+        for (final String option : List.of("--mutations", "--fault", "--mistake", "--ems")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw wrong(option + " is for histories of space; leave it out, or --disks");
+            }
+        }
+        if (steps > DiskSimulation.STEPS_MAX || chunks > DiskSimulation.CHUNKS_MAX) {
+            throw wrong("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and " + DiskSimulation.CHUNKS_MAX
+                    + " chunks; run more seeds instead");
         }
     }
 

@@ -2,7 +2,6 @@ package io.stowage.tools.sim;
 
 import io.stowage.sim.shrink.Shrinker;
 import io.stowage.sim.shrink.Shrunk;
-import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
 import io.stowage.tools.ExitCode;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,16 +33,19 @@ final class SimReport {
     private final boolean json;
     private final boolean shrinks;
     private final LongFunction<SimulationOptions> options;
+    private final Function<SimulationOptions, SimulationResult> simulation;
 
     SimReport(
             final Terminal terminal,
             final boolean json,
             final boolean shrinks,
-            final LongFunction<SimulationOptions> options) {
+            final LongFunction<SimulationOptions> options,
+            final Function<SimulationOptions, SimulationResult> simulation) {
         this.terminal = terminal;
         this.json = json;
         this.shrinks = shrinks;
         this.options = options;
+        this.simulation = simulation;
     }
 
     /** One seed; a fresh one is named before, so that it is known whatever happens. */
@@ -51,7 +54,7 @@ final class SimReport {
             terminal.line("seed " + seed);
             terminal.flush();
         }
-        final SimulationResult result = Simulation.run(options.apply(seed));
+        final SimulationResult result = simulation.apply(options.apply(seed));
         if (json) {
             final Map<String, @Nullable Object> page = jsonOf(result);
             shrunk(List.of(result)).ifPresent(small -> page.put("shrunk", small));
@@ -74,7 +77,7 @@ final class SimReport {
     int many(final Supplier<OptionalLong> seeds, final Running running, final int threads, final long expected) {
         final SimTotals totals = new SimTotals();
         final Progress progress = new Progress(terminal);
-        new SeedRuns(seeds, seed -> Simulation.run(options.apply(seed)), running::goesOn)
+        new SeedRuns(seeds, seed -> simulation.apply(options.apply(seed)), running::goesOn)
                 .run(
                         threads,
                         result -> {

@@ -1,0 +1,191 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.chunk.ChunkListener;
+import io.stowage.client.chunk.ChunkMeasurement;
+import io.stowage.client.chunk.ChunkProtocol;
+import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.client.chunk.ChunkSettings;
+import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.frame.CommandIdentity;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A place for a disk in a machine, with the daemon that serves it at one port: the real chunk protocol, driven as the SDK's client does it. */
+final class Bay implements ChunkListener {
+    private static final long NS_PER_MS = 1_000_000;
+    private static final long CAPACITY_BYTES = 1L << 40;
+    private static final ChunkSettings SETTINGS =
+            new ChunkSettings(500 * NS_PER_MS, 1_000 * NS_PER_MS, 500 * NS_PER_MS);
+
+    final int machine;
+    final int port;
+    private final World world;
+    private final Network network;
+    private final DiskLaw law;
+    private final boolean claims;
+    private String ip;
+    private @Nullable Drive drive;
+    private @Nullable ChunkProtocol protocol;
+    private @Nullable Connection connection;
+    private long dueNs;
+    private boolean isServing;
+    private boolean isRemoved;
+
+    Bay(
+            final World world,
+            final Network network,
+            final DiskLaw law,
+            final int machine,
+            final String ip,
+            final int port,
+            final boolean claims) {
+        this.world = world;
+        this.network = network;
+        this.law = law;
+        this.machine = machine;
+        this.ip = ip;
+        this.port = port;
+        this.claims = claims;
+    }
+
+    String ip() {
+        return ip;
+    }
+
+    @Nullable
+    Drive drive() {
+        return drive;
+    }
+
+    /** Whether its daemon answers reads and writes: from its first registration on, whatever the server says later. */
+    boolean isServing() {
+        return isServing;
+    }
+
+    /** Whether its disk was turned away as that of a removed chunk. */
+    boolean isRemoved() {
+        return isRemoved;
+    }
+
+    boolean isAt(final EngineView.PlaceRow place) {
+        return port == place.port() && ip.equals(place.ip());
+    }
+
+    boolean speaksOver(final Connection session) {
+        return connection != null && connection.sessionId == session.sessionId;
+    }
+
+    /** Puts another disk in, or none, and hands out the one that was there. */
+    @Nullable
+    Drive exchange(final @Nullable Drive another) {
+        final Drive pulled = drive;
+        stop();
+        drive = another;
+        isRemoved = false;
+        return pulled;
+    }
+
+    void renumber(final String newIp) {
+        stop();
+        ip = newIp;
+    }
+
+    /** The daemon ends, and is started again after a while. What it has sent may still arrive. */
+    void stop() {
+        disconnect(world.between(0, world.chance(200) ? 8_000 : 1_000));
+        protocol = null;
+        isServing = false;
+    }
+
+    /** The session is lost, and the next one opens after a while. */
+    void disconnect(final long afterMs) {
+        if (connection != null && protocol != null) {
+            network.cut(connection);
+            protocol.onDisconnected();
+        }
+        connection = null;
+        dueNs = world.nowNs() + afterMs * NS_PER_MS;
+    }
+
+    void poll() {
+        final Drive disk = drive;
+        if (disk == null || world.nowNs() < dueNs) {
+            return;
+        }
+        final ChunkProtocol daemon = protocol == null ? start(disk) : protocol;
+        final Connection session = connection == null ? connect(daemon, disk) : connection;
+        while (!session.toClient.isEmpty() && session.toClient.element().dueNs() <= world.nowNs()) {
+            final byte[] frame = session.toClient.remove().frame();
+            daemon.onFrame(new UnsafeBuffer(frame), 0, frame.length, world.nowNs());
+        }
+        if (daemon.state() == ChunkState.STOPPED) {
+            stop();
+        } else if (session.isClosed() || daemon.state() == ChunkState.REOPEN) {
+            disconnect(world.between(0, 300));
+        } else {
+            daemon.poll(world.nowNs());
+        }
+    }
+
+    @Override
+    public void onRegistered(final int chunk, final int node) {
+        isServing = true;
+        isRemoved = false;
+        law.onGiven(this, chunk);
+    }
+
+    @Override
+    public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
+        isRemoved = reason == Reason.CHUNK_REMOVED;
+        if (isRemoved) {
+            law.onTurnedAway((int) found);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return ip + ':' + port;
+    }
+
+    private ChunkProtocol start(final Drive disk) {
+        // What a dead daemon sent does not overtake the next one at its address.
+        network.connections().stream().filter(old -> old.owner == address()).forEach(network::forget);
+        final ChunkProtocol started = new ChunkProtocol(
+                SETTINGS,
+                new ChunkRegistration("m" + machine, ip, "z", "r" + machine, "", port, "", CAPACITY_BYTES, 0),
+                new CommandIdentity(Role.CHUNK, disk.id, incarnation())
+                        .cluster(SimulatedServer.CLUSTER_HIGH, SimulatedServer.CLUSTER_LOW),
+                Bay::measure,
+                this);
+        if (claims) {
+            started.register();
+        }
+        protocol = started;
+        return started;
+    }
+
+    /** The clock of its machine; no two of these agree. */
+    private long incarnation() {
+        return world.timestampMs() + machine * 1_009L;
+    }
+
+    private Connection connect(final ChunkProtocol daemon, final Drive disk) {
+        final Connection opened = network.open(Role.CHUNK, address());
+        connection = opened;
+        disk.id = daemon.chunk();
+        daemon.onConnected(network.sink(opened));
+        return opened;
+    }
+
+    private int address() {
+        return Integer.parseInt(ip.substring(ip.lastIndexOf('.') + 1)) << Short.SIZE | port;
+    }
+
+    private static void measure(final ChunkMeasurement measurement) {
+        measurement.tier(Tier.CAPACITY, CAPACITY_BYTES, 0, 0, 0);
+    }
+}

@@ -1,0 +1,99 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.sim.scenario.ScenarioRunner;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/** The operator of a {@link DiskSimulation}, and its one extent manager: both speak in lines of a scenario, straight to the server. */
+final class DiskOperator {
+    static final int EM = 1;
+    static final long SESSION_TIMEOUT_MS = 2_000;
+
+    private static final long SEGMENT_BYTES = 1 << 28;
+
+    private final World world;
+    private final RestorableServer server;
+    private final DiskLaw law;
+    private final ScenarioRunner lines;
+    private final Map<Integer, Integer> segments = new TreeMap<>();
+    private long version;
+    private long placed;
+
+    DiskOperator(final World world, final RestorableServer server, final DiskLaw law) {
+        this.world = world;
+        this.server = server;
+        this.law = law;
+        lines = new ScenarioRunner(server);
+    }
+
+    long placed() {
+        return placed;
+    }
+
+    /** Settings that make much happen in little time. */
+    void configure() {
+        give("setConfig", "'key':'CHUNK_SESSION_TIMEOUT_MS','value':" + SESSION_TIMEOUT_MS);
+        give("setConfig", "'key':'RECOVER_DELAY_MS','value':5000");
+    }
+
+    /** Something is done to one of the chunks that the engine lists. */
+    void act() {
+        final List<EngineView.PlaceRow> places = server.places();
+        if (places.isEmpty()) {
+            return;
+        }
+        final EngineView.PlaceRow place = places.get(world.below(places.size()));
+        if (world.strikes(Effects.MAINTENANCE, 200)) {
+            give("maintenance", "'node':" + place.node() + ",'on':" + world.chance(600));
+        } else if (world.strikes(Effects.ISOLATION, 150)) {
+            give("isolate", "'chunk':" + place.chunk() + ",'on':" + world.chance(600));
+        } else if (world.fault(Effects.CHUNK_REMOVED, place.isAlive() ? 200 : 700)) {
+            remove(place);
+        } else if (place.isAlive()) {
+            segments.merge(place.chunk(), 1, Integer::sum);
+            placed++;
+            report();
+        }
+    }
+
+    /** Makes an address known before a disk is there, or lets a removed one come back. */
+    void register(final Bay bay) {
+        give("registerChunk", "'ip':'" + bay.ip() + "','port':" + bay.port);
+    }
+
+    /** Its segments go elsewhere, and nobody stops its daemon. */
+    private void remove(final EngineView.PlaceRow place) {
+        give("removeChunk", "'chunk':" + place.chunk());
+        segments.remove(place.chunk());
+        report();
+        if (give("completeRemoval", "'chunk':" + place.chunk() + ",'removeNode':" + world.chance(500))) {
+            world.faults.add(Effects.CHUNK_REMOVED);
+            law.onRemoved(place.chunk());
+            server.removed().add(place.chunk());
+        }
+    }
+
+    /** So that chunks which move hold space, and the engine's sums have something to follow. */
+    private void report() {
+        final StringJoiner rows = new StringJoiner(",");
+        for (final EngineView.PlaceRow place : server.places()) {
+            final int count = segments.getOrDefault(place.chunk(), 0);
+            if (count > 0) {
+                rows.add("{'chunk':" + place.chunk() + ",'tier':'CAPACITY','provision':'THICK','priority':'NORMAL',"
+                        + "'segments':" + count + ",'bytes':" + count * SEGMENT_BYTES + '}');
+            }
+        }
+        version++;
+        give("connectEm", "'em':" + EM + ",'incarnation':" + version);
+        if (!give("reportSpace", "'em':" + EM + ",'version':" + version + ",'rows':[" + rows + ']')) {
+            throw new InvariantBroken("protocol", "a report of listed chunks was refused: " + rows);
+        }
+    }
+
+    private boolean give(final String command, final String fields) {
+        final String line = "{'command':'" + command + "'," + fields + '}';
+        return lines.runLine(line.replace('\'', '"')).contains("\"result\":\"OK\"");
+    }
+}

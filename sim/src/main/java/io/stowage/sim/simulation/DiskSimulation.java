@@ -1,0 +1,158 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.engine.InvariantViolation;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One history of disks and addresses: disks are replaced, swapped, moved and cloned, machines renumbered, and the server's state is put back from older copies or
+ * lost. After every step no segment would be looked for on the wrong disk (S12); in the end every disk is healthy under its id.
+ *
+ * <p>It stands beside {@link Simulation}, whose twin of the space accounting cannot go back in time.
+ */
+public final class DiskSimulation implements AutoCloseable {
+    /** Steps of a history, unless told otherwise: a minute of virtual time. */
+    public static final int STEPS = 400;
+
+    /** Most steps, and with {@link #CHUNKS_MAX} most disks: every chunk that ever was must fit the engine's small tables. */
+    public static final int STEPS_MAX = 2_000;
+
+    /** Most disks at the start. */
+    public static final int CHUNKS_MAX = 40;
+
+    private static final int VERIFY_INTERVAL = 5;
+    private static final int HEAL_STEPS = 400;
+    private static final long HEAL_STEP_MS = 200;
+
+    /** Longer than frames are delayed, and than what is gone still counts as healthy. */
+    private static final long STAYS_HEALED_MS = 3 * DiskOperator.SESSION_TIMEOUT_MS;
+
+    private final World world;
+    private final DiskLaw law = new DiskLaw();
+    private final RestorableServer server;
+    private final Machines machines;
+    private final DiskOperator operator;
+    private int step;
+
+    private DiskSimulation(final SimulationOptions options, final DiskMistake mistake) {
+        world = new World(options);
+        final Network network = new Network(world);
+        machines = new Machines(world, network, law, options.chunks(), mistake != DiskMistake.ID_NOT_CLAIMED);
+        server = new RestorableServer(world, network, mistake, this::onKeptAlive);
+        operator = new DiskOperator(world, server, law);
+    }
+
+    /**
+     * Runs one history.
+     *
+     * @param options of which the seed, the steps, the chunks and the faults that are left out count.
+     * @return what came of it; a broken law is a violation in it, not an exception.
+     */
+    public static SimulationResult run(final SimulationOptions options) {
+        return run(options, DiskMistake.NONE);
+    }
+
+    static SimulationResult run(final SimulationOptions options, final DiskMistake mistake) {
+        try (DiskSimulation simulation = new DiskSimulation(options, mistake)) {
+            final List<String> violations = new ArrayList<>();
+            try {
+                simulation.runSteps(options.steps());
+                simulation.heal();
+                simulation.server.checkReplay();
+            } catch (final InvariantBroken broken) {
+                violations.add("step " + simulation.step + ": " + broken.text());
+            } catch (final InvariantViolation broken) {
+                violations.add("step " + simulation.step + ": S9: " + broken);
+            } catch (final RuntimeException thrown) {
+                violations.add("step " + simulation.step + ": " + Simulation.exception(thrown));
+            }
+            return new SimulationResult(
+                    options.seed(),
+                    simulation.step,
+                    simulation.world.faults.counts(),
+                    simulation.world.seen.counts(),
+                    simulation.operator.placed(),
+                    List.copyOf(violations),
+                    simulation.server.engine().stateHash());
+        }
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+
+    private void runSteps(final int steps) {
+        operator.configure();
+        while (step < steps) {
+            step++;
+            world.advanceMs(world.between(50, 250));
+            injectFaults();
+            turn();
+            if (step % VERIFY_INTERVAL == 0) {
+                server.engine().verify();
+            }
+        }
+    }
+
+    private void injectFaults() {
+        machines.suffer();
+        if (world.chance(50)) {
+            operator.act();
+        }
+        if (world.strikes("address registered by hand", 10)) {
+            operator.register(machines.any());
+        }
+        if (world.chance(10)) {
+            server.snapshot();
+        }
+        if (world.chance(15)) {
+            server.copy();
+        }
+        if (server.hasCopies() && world.strikes("older copy put back", 8)) {
+            server.restore();
+        } else if (world.strikes("state lost", 2)) {
+            server.lose();
+            operator.configure();
+        } else if (world.strikes("server restarted", 2)) {
+            server.restart();
+        }
+    }
+
+    private void heal() {
+        world.calm();
+        machines.pullClones();
+        long healedMs = 0;
+        String wrong = "it did not last";
+        for (int healing = 0; healing < HEAL_STEPS; healing++) {
+            world.advanceMs(HEAL_STEP_MS);
+            machines.wipeRemoved();
+            final String unhealed = law.unhealed(turn(), machines.bays());
+            wrong = unhealed == null ? wrong : unhealed;
+            healedMs = unhealed == null ? healedMs + HEAL_STEP_MS : 0;
+            if (healedMs > STAYS_HEALED_MS) {
+                return;
+            }
+        }
+        throw new InvariantBroken("S3", "not healed after " + HEAL_STEPS + " calm steps: " + wrong);
+    }
+
+    private List<EngineView.PlaceRow> turn() {
+        server.poll();
+        machines.bays().forEach(Bay::poll);
+        final List<EngineView.PlaceRow> places = server.places();
+        law.check(places, machines.bays());
+        law.checkGone(places, server.removed());
+        return places;
+    }
+
+    private void onKeptAlive(final Connection session, final int chunk) {
+        for (final Bay bay : machines.bays()) {
+            if (bay.speaksOver(session)) {
+                server.places().stream()
+                        .filter(place -> place.chunk() == chunk)
+                        .forEach(place -> law.onKeptAlive(bay, place));
+            }
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.ClusterStartEncoder;
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.KeepAliveReplyDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RaiseChunkIdsEncoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SessionClosedEncoder;
+import io.stowage.codecs.StartAfreshEncoder;
+import io.stowage.codecs.TickEncoder;
+import io.stowage.codecs.wire.Blank;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.LogPosition;
+import io.stowage.engine.ReplySink;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.sim.scenario.ScenarioTarget;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ObjIntConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+/** The real engine behind a log that is copied, put back and lost. No twin follows it: it is for {@link DiskSimulation}. */
+final class RestorableServer implements ScenarioTarget, ReplySink {
+    private static final Limits LIMITS = new Limits(64, 128, 2, 256, 2, 512, 512, 64);
+    private static final long HOST = 0;
+    private static final long TICK_INTERVAL_NS = 500_000_000;
+    private static final long EPOCH_2020_MS = 1_577_836_800_000L;
+
+    /** More seconds than chunks come new in a history: ids that begin at the clock's seconds are never ahead of it. */
+    private static final long OUTAGE_MS = 600_000;
+
+    private record Copy(Journal journal, long hash, Set<Integer> removed) {}
+
+    private final World world;
+    private final Network network;
+    private final DiskMistake mistake;
+    private final ObjIntConsumer<Connection> keptAlive;
+    private final EngineView view = new EngineView(frame -> call(HOST, frame));
+    private final List<Copy> copies = new ArrayList<>();
+    private final byte[] hostEntry = new byte[64];
+    private final Set<Integer> removed = new HashSet<>();
+    private Journal journal;
+    private Engine engine;
+    private byte[] reply = new byte[0];
+    private List<EngineView.PlaceRow> places = List.of();
+    private long nextTickNs;
+
+    RestorableServer(
+            final World world,
+            final Network network,
+            final DiskMistake mistake,
+            final ObjIntConsumer<Connection> keptAlive) {
+        this.world = world;
+        this.network = network;
+        this.mistake = mistake;
+        this.keptAlive = keptAlive;
+        journal = new Journal(LIMITS, mistake == DiskMistake.OLD_RULES ? RulesLevel.V0_2 : RulesLevel.NEWEST);
+        engine = journal.fromZero();
+        startCluster();
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    /** What the engine says of each chunk; asked anew after every entry but the keepalive of a chunk that is alive already. */
+    List<EngineView.PlaceRow> places() {
+        if (places.isEmpty()) {
+            places = view.places();
+        }
+        return places;
+    }
+
+    /** The chunks whose removal is in this log, and so can be known to the engine. */
+    Set<Integer> removed() {
+        return removed;
+    }
+
+    /** Lets time pass, and takes what has arrived. */
+    void poll() {
+        if (world.nowNs() >= nextTickNs) {
+            nextTickNs = world.nowNs() + TICK_INTERVAL_NS;
+            append(entry(new TickEncoder()));
+        }
+        for (final Connection session : network.connections()) {
+            while (!session.toServer.isEmpty() && session.toServer.element().dueNs() <= world.nowNs()) {
+                receive(session, session.toServer.remove().frame());
+            }
+            if (session.isCut() && session.toServer.isEmpty()) {
+                append(entry(new SessionClosedEncoder()).sessionId(session.sessionId));
+                network.forget(session);
+            }
+        }
+    }
+
+    void snapshot() {
+        journal.snapshot(engine);
+    }
+
+    void copy() {
+        copies.add(new Copy(journal.copy(), engine.stateHash(), Set.copyOf(removed)));
+    }
+
+    boolean hasCopies() {
+        return !copies.isEmpty();
+    }
+
+    /** The process starts again on its own directory. */
+    void restart() {
+        open(engine.stateHash());
+        closeSessions();
+    }
+
+    /** Any copy is put back: also one that was before, or one of a state that was itself put back or lost. */
+    void restore() {
+        world.advanceMs(OUTAGE_MS);
+        final Copy copy = copies.get(world.below(copies.size()));
+        journal = copy.journal.copy();
+        removed.clear();
+        removed.addAll(copy.removed);
+        open(copy.hash);
+        if (mistake != DiskMistake.COPY_UNNOTICED) {
+            append(entry(new RaiseChunkIdsEncoder()).firstNewChunk(firstNewChunk()));
+        }
+        closeSessions();
+    }
+
+    /** The state is lost, and started afresh. */
+    void lose() {
+        world.advanceMs(OUTAGE_MS);
+        journal.clear();
+        removed.clear();
+        engine.close();
+        engine = journal.fromZero();
+        startCluster();
+        final StartAfreshEncoder afresh = entry(new StartAfreshEncoder()).firstNewChunk(firstNewChunk());
+        afresh.emsCount(1).next().em(DiskOperator.EM);
+        append(afresh);
+        closeSessions();
+    }
+
+    /** S6: the whole log gives the state of now, and so do a snapshot and the rest of the log. */
+    void checkReplay() {
+        final long hash = engine.stateHash();
+        open(hash, true);
+        if (journal.snapshots() > 0) {
+            open(hash, false);
+        }
+    }
+
+    @Override
+    public DirectBuffer exchange(final MutableDirectBuffer frame, final int length) {
+        final byte[] copy = new byte[length];
+        frame.getBytes(0, copy);
+        return new UnsafeBuffer(call(HOST, copy));
+    }
+
+    @Override
+    public void tick(final long millis, final long stepMs) {
+        throw new UnsupportedOperationException("time belongs to the simulation");
+    }
+
+    @Override
+    public long position() {
+        return engine.position();
+    }
+
+    @Override
+    public long timestampMs() {
+        return world.timestampMs();
+    }
+
+    @Override
+    public long clusterHigh() {
+        return SimulatedServer.CLUSTER_HIGH;
+    }
+
+    @Override
+    public long clusterLow() {
+        return SimulatedServer.CLUSTER_LOW;
+    }
+
+    @Override
+    public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        reply = new byte[length];
+        buffer.getBytes(offset, reply);
+    }
+
+    @Override
+    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
+        // The law asks the engine itself, at every step.
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+
+    private void receive(final Connection session, final byte[] frame) {
+        final List<EngineView.PlaceRow> before = places;
+        final byte[] answer = call(session.sessionId, frame);
+        network.reply(session, answer);
+        if (Replied.templateId(answer) == KeepAliveReplyDecoder.TEMPLATE_ID && Replied.isOk(answer)) {
+            final KeepAliveDecoder keepAlive =
+                    new KeepAliveDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
+            final int chunk = (int) keepAlive.chunk();
+            if (before.stream().anyMatch(place -> place.chunk() == chunk && place.isAlive())) {
+                places = before;
+            }
+            keptAlive.accept(session, chunk);
+        }
+    }
+
+    private void open(final long hash) {
+        open(hash, journal.snapshots() == 0 || world.chance(200));
+    }
+
+    private void open(final long hash, final boolean fromZero) {
+        final Engine started = fromZero ? journal.fromZero() : journal.fromSnapshot(0);
+        engine.close();
+        engine = started;
+        if (engine.stateHash() != hash) {
+            throw new InvariantBroken(
+                    "S6",
+                    "position " + position() + ": another state from " + (fromZero ? "the whole log" : "a snapshot"));
+        }
+        engine.verify();
+    }
+
+    private void startCluster() {
+        append(entry(new ClusterStartEncoder())
+                .clusterHigh(clusterHigh())
+                .clusterLow(clusterLow())
+                .seed(world.between(1, Long.MAX_VALUE - 1)));
+    }
+
+    private void closeSessions() {
+        network.forgetAll();
+        append(entry(new SessionClosedEncoder()).sessionId(0));
+    }
+
+    /** As a server computes it. */
+    private long firstNewChunk() {
+        return (world.timestampMs() - EPOCH_2020_MS) / 1_000;
+    }
+
+    private <E extends MessageEncoderFlyweight> E entry(final E encoder) {
+        return Blank.message(encoder, new UnsafeBuffer(hostEntry), new MessageHeaderEncoder());
+    }
+
+    private void append(final MessageEncoderFlyweight entry) {
+        call(HOST, Arrays.copyOf(hostEntry, MessageHeaderEncoder.ENCODED_LENGTH + entry.encodedLength()));
+    }
+
+    private byte[] call(final long sessionId, final byte[] frame) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(frame);
+        reply = new byte[0];
+        if (Engine.isQuery(Engine.templateId(buffer, 0, frame.length))) {
+            engine.onQuery(sessionId, buffer, 0, frame.length, this);
+        } else {
+            journal.append(LogPosition.after(position(), frame.length), timestampMs(), sessionId, buffer);
+            journal.entries().getLast().applyTo(engine, this);
+            places = List.of();
+        }
+        return reply;
+    }
+}
