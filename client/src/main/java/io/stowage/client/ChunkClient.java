@@ -158,6 +158,24 @@ public final class ChunkClient implements Agent, AutoCloseable {
         protocol.completeMeasurement(measurement);
     }
 
+    /**
+     * The chunk's disk is gone; see {@link ChunkProtocol#diskGone}.
+     *
+     * @param text for operators: which disk, and what is in its place.
+     */
+    public void diskGone(final String text) {
+        protocol.diskGone(text);
+    }
+
+    /**
+     * Whether what {@link #diskGone} says has been sent.
+     *
+     * @return false before a session took it.
+     */
+    public boolean isDiskGoneTold() {
+        return protocol.isDiskGoneTold();
+    }
+
     /** Asks whom this node is to probe; see {@link ChunkProtocol#findPeers}. */
     public void findPeers() {
         protocol.findPeers();

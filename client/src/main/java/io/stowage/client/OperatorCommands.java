@@ -48,6 +48,7 @@ import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StatusQueryEncoder;
 import io.stowage.codecs.TopologyQueryEncoder;
+import io.stowage.codecs.TroublesQueryEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.Protocol;
@@ -575,6 +576,15 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long queryMemberList() {
         return send(begin(new MemberListQueryEncoder()));
+    }
+
+    /**
+     * Asks what chunks and extent managers cannot settle by themselves.
+     *
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long queryTroubles() {
+        return send(begin(new TroublesQueryEncoder()));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.TopologyReplyDecoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -157,6 +158,14 @@ public interface OperatorListener {
      * @param reply         the list.
      */
     default void onMemberList(final long correlationId, final MemberListReplyDecoder reply) {}
+
+    /**
+     * What chunks and extent managers cannot settle by themselves.
+     *
+     * @param correlationId of the query.
+     * @param reply         all troubles.
+     */
+    default void onTroubles(final long correlationId, final TroublesReplyDecoder reply) {}
 
     /**
      * What each pool could lose.

@@ -22,6 +22,7 @@ import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.TopologyReplyDecoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Templates;
 import org.agrona.DirectBuffer;
 
@@ -50,6 +51,7 @@ final class OperatorReplies {
     private final HeadroomReplyDecoder headroom = new HeadroomReplyDecoder();
     private final LicenceReplyDecoder licence = new LicenceReplyDecoder();
     private final MemberListReplyDecoder memberList = new MemberListReplyDecoder();
+    private final TroublesReplyDecoder troubles = new TroublesReplyDecoder();
     private final ReservationsReplyDecoder reservations = new ReservationsReplyDecoder();
     private final RemovalReplyDecoder removal = new RemovalReplyDecoder();
 
@@ -126,6 +128,8 @@ final class OperatorReplies {
                 listener.onLicence(correlationId, licence.wrapAndApplyHeader(frame, offset, head));
             case MemberListReplyDecoder.TEMPLATE_ID ->
                 listener.onMemberList(correlationId, memberList.wrapAndApplyHeader(frame, offset, head));
+            case TroublesReplyDecoder.TEMPLATE_ID ->
+                listener.onTroubles(correlationId, troubles.wrapAndApplyHeader(frame, offset, head));
             case HeadroomReplyDecoder.TEMPLATE_ID ->
                 listener.onHeadroom(correlationId, headroom.wrapAndApplyHeader(frame, offset, head));
             case ReservationsReplyDecoder.TEMPLATE_ID ->

@@ -38,7 +38,7 @@
     <type name="Nonce" primitiveType="uint8" length="32" description="Random bytes of a challenge"/>
     <type name="Seal" primitiveType="uint8" length="16" description="First half of an HMAC-SHA-256 under the key of a session"/>
     <type name="Proof" primitiveType="uint8" length="32" description="HMAC-SHA-256 of a challenge under the secret of the role"/>
-    <type name="Text128" primitiveType="char" length="128" characterEncoding="UTF-8" description="A host name or address, UTF-8, padded with zeros"/>
+    <type name="Text128" primitiveType="char" length="128" characterEncoding="UTF-8" description="A host name, an address or a short text, UTF-8, padded with zeros"/>
     <enum name="BooleanType" encodingType="uint8" description="Yes or no">
       <validValue name="FALSE" description="No">0</validValue>
       <validValue name="TRUE" description="Yes">1</validValue>
@@ -84,7 +84,7 @@
       <validValue name="REMOVED" description="Gone">2</validValue>
     </enum>
     <enum name="Health" encodingType="uint8" description="What is known of a chunk">
-      <validValue name="INITIALIZING" description="No keepalive yet">0</validValue>
+      <validValue name="INITIALIZING" description="Registered a moment ago, and no keepalive yet">0</validValue>
       <validValue name="HEALTHY" description="Keeps alive">1</validValue>
       <validValue name="WARNING" description="Keeps alive and reports an error itself">2</validValue>
       <validValue name="DISCONNECTED" description="Silent for the session timeout">3</validValue>
@@ -94,6 +94,11 @@
       <validValue name="NONE" description="It is: the delay runs, or nobody is silent">0</validValue>
       <validValue name="MASS_FAILURE" description="Many chunks, or many of its node, are silent at once: that is the network or the power, which is waited for">1</validValue>
       <validValue name="MAINTENANCE" description="Its node is in maintenance">2</validValue>
+    </enum>
+    <enum name="TroubleKind" encodingType="uint8" sinceVersion="3" description="What a chunk or an extent manager cannot settle by itself">
+      <validValue name="DISK_GONE" description="The daemon of a chunk does not find its disk">0</validValue>
+      <validValue name="REGISTRATION_REFUSED" description="A disk carries the id of a chunk that is alive elsewhere">1</validValue>
+      <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -424,6 +429,13 @@
   <sbe:message name="FindPeers" id="34" sinceVersion="2" description="A chunk wants to know whom its node is to probe. Ask again now and then: the topology changes">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
+  </sbe:message>
+
+  <sbe:message name="DiskGone" id="35" sinceVersion="3" description="A daemon does not find the disk of the chunk at its address: the chunk is LOST at once, or DISCONNECTED in maintenance. Repeat it in place of keepalives">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="ip" id="2" type="IpAddress" description="Data IP of its node"/>
+    <field name="port" id="3" type="uint16" description="Port of the chunk"/>
+    <field name="text" id="4" type="Text128" description="For operators: which disk, and what was found in its place"/>
   </sbe:message>
 
   <sbe:message name="KeepAlive" id="32" description="A chunk is alive: health, measured space, connectivity, running commands">
@@ -805,6 +817,10 @@
   </sbe:message>
 
   <sbe:message name="MemberListQuery" id="164" description="Where the members of the cluster shall run, as SetMemberList told">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+  </sbe:message>
+
+  <sbe:message name="TroublesQuery" id="165" sinceVersion="3" description="What chunks and extent managers cannot settle by themselves">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
@@ -1213,6 +1229,20 @@
       <field name="member" id="4" type="int32" description="Member id"/>
       <field name="host" id="5" type="Text128" description="Where its name leads; not given: to where the name itself leads"/>
       <field name="endpoint" id="6" type="Text128" description="Name and port by which the cluster's configuration has it; not given in a state that is read without its cluster"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. No part of the state: a server that has just started knows them once they are told again">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="The newest 128 at most">
+      <field name="expected" id="3" type="int64" description="Figure of the reason"/>
+      <field name="found" id="4" type="int64" description="Figure of the reason"/>
+      <field name="ip" id="5" type="IpAddress" description="Where a refused registration came from"/>
+      <field name="subject" id="6" type="uint32" description="Id of the chunk or extent manager"/>
+      <field name="port" id="7" type="uint16" description="Port of a refused registration"/>
+      <field name="reason" id="8" type="Reason" description="Why it was refused"/>
+      <field name="kind" id="9" type="TroubleKind" description="What it is"/>
+      <field name="text" id="10" type="Text128" description="What the daemon says of a disk that is gone"/>
     </group>
   </sbe:message>
 

@@ -1,12 +1,14 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
 import io.stowage.engine.chunk.ChunkCommands;
 import io.stowage.engine.chunk.ChunkPlaces;
 import io.stowage.engine.chunk.ChunkStates;
+import io.stowage.engine.chunk.DiskGoneCommand;
 import io.stowage.engine.chunk.IsolationCommands;
 import io.stowage.engine.chunk.KeepAliveCommand;
 import io.stowage.engine.chunk.NetworkWatch;
@@ -70,6 +72,7 @@ final class CommandDispatcher {
     private final ChunkCommands chunkCommands;
     private final IsolationCommands isolationCommands;
     private final KeepAliveCommand keepAlive;
+    private final DiskGoneCommand diskGone;
     private final QuietKeepAlive quietKeepAlive;
     private final PeerCommands peerCommands;
     private final SilenceWatch silenceWatch;
@@ -124,7 +127,9 @@ final class CommandDispatcher {
                 tables.candidates,
                 replies);
         quotas = new Quotas(tables.cluster, tables.config, tables.chunks, tables.ems, tables.quotas, replies);
-        chunkStates = new ChunkStates(tables.cluster, tables.chunks, tables.nodes, tables.candidates, replies);
+        chunkStates = new ChunkStates(
+                tables.cluster, tables.chunks, tables.nodes, tables.candidates, tables.troubles, replies);
+        diskGone = new DiskGoneCommand(tables.nodes, tables.chunks, chunkStates, tables.troubles, replies);
         clusterCommands = new ClusterCommands(
                 tables.cluster, tables.config, tables.chunks, tables.limits, tables.candidates, replies);
         capabilities = new Capabilities(tables.cluster, tables.config, tables.chunks, tables.ems, replies);
@@ -240,6 +245,7 @@ final class CommandDispatcher {
                 tables.stagedRows,
                 tables.openReports,
                 reports,
+                tables.troubles,
                 replies);
         poolCommands.createDefault();
     }
@@ -386,9 +392,9 @@ final class CommandDispatcher {
         }
     }
 
-    /** What came with the second level of the rules. */
+    /** What came with a later level of the rules. */
     private void onNewCommand(final CommandContext command, final int templateId) {
-        if (tables.cluster.level() < RulesLevel.V0_2) {
+        if (tables.cluster.level() < Math.max(RulesLevel.V0_2, RulesLevel.ofCommand(templateId))) {
             refuseTemplate(command, templateId);
             return;
         }
@@ -396,6 +402,7 @@ final class CommandDispatcher {
             case EndRepositionsDecoder.TEMPLATE_ID -> repositionCommands.end(command);
             case RenameNodeDecoder.TEMPLATE_ID -> nodeCommands.renameNode(command);
             case FindPeersDecoder.TEMPLATE_ID -> peerCommands.find(command);
+            case DiskGoneDecoder.TEMPLATE_ID -> diskGone.diskGone(command);
             case HoldCapabilityDecoder.TEMPLATE_ID -> capabilities.hold(command);
             default -> refuseTemplate(command, templateId);
         }

@@ -66,6 +66,7 @@ public final class Engine implements AutoCloseable {
                 tables.repositions,
                 tables.quotas,
                 tables.nodeHealth,
+                tables.troubles,
                 tables.measure(),
                 tables::hash);
         tables.cluster.level(level);

@@ -33,6 +33,7 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.TakenChangeTable;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 import io.stowage.engine.table.TooManyRowsException;
@@ -56,6 +57,7 @@ final class Tables implements AutoCloseable {
     private static final int POOLS_PER_EXTENT_MANAGER = 16;
 
     final TableMemory memory = new TableMemory();
+    final Troubles troubles = new Troubles();
     final ClusterTable cluster;
     final ConfigTable config;
     final MemberListTable members;

@@ -34,7 +34,7 @@ class AgentDisksTest {
         final Path first = Files.createDirectories(directory.resolve("disk-1"));
         Files.createDirectories(directory.resolve("disk-2"));
         try (TestServer server = TestServer.launch(directory)) {
-            server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5000").text();
+            server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "240000").text();
             final BlockingQueue<Cli.Result> ended = new ArrayBlockingQueue<>(1);
             final Thread agent = agent(ended, port);
             awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY")::equals);
@@ -43,22 +43,25 @@ class AgentDisksTest {
             final Path away = directory.resolve("away");
             Files.move(first, away, StandardCopyOption.ATOMIC_MOVE);
 
-            // then it is silent, and will count as lost
-            awaitHealth(server, port, Map.of(0, "DISCONNECTED", 1, "HEALTHY")::equals);
-            assertThat(server.run("health").out()).contains("(here:" + port + ")");
+            // then it is lost without any wait, and named
+            awaitHealth(server, port, Map.of(0, "LOST", 1, "HEALTHY")::equals);
+            assertThat(server.run("health").out())
+                    .contains("DISK_GONE", "(here:" + port + "): there is no directory " + first);
 
             // when it comes back
             Files.move(away, first, StandardCopyOption.ATOMIC_MOVE);
 
             // then it is the chunk that it was
             awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY")::equals);
+            assertThat(server.run("health").out()).doesNotContain("DISK_GONE");
 
             // when an empty one is there in its place
             Files.move(first, away, StandardCopyOption.ATOMIC_MOVE);
             Files.createDirectory(first);
 
             // then that is a new chunk
-            awaitHealth(server, port, Map.of(0, "DISCONNECTED", 1, "HEALTHY", 2, "HEALTHY")::equals);
+            awaitHealth(server, port, Map.of(0, "LOST", 1, "HEALTHY", 2, "HEALTHY")::equals);
+            assertThat(server.run("health").out()).contains(first + " is on an empty disk");
 
             agent.interrupt();
             assertThat(ended.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).isNotNull();

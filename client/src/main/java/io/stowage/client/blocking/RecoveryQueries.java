@@ -1,11 +1,14 @@
 package io.stowage.client.blocking;
 
 import io.stowage.client.OperatorClient;
+import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.FindPeersReplyDecoder;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,6 +118,37 @@ abstract sealed class RecoveryQueries extends BlockingQueries permits BlockingOp
                     row.port(),
                     row.complained() == BooleanType.TRUE,
                     row.complains() == BooleanType.TRUE));
+        }
+        return rows;
+    }
+
+    /**
+     * Disks that are gone, and registrations and reports that are refused.
+     *
+     * @return the newest 128 at most; none from a server before version 0.3.
+     */
+    public List<TroubleRow> troubles() {
+        final FrameReader answer = calls.call(client::queryTroubles);
+        final Outcome outcome = outcome(answer);
+        if (outcome.reason() == Reason.UNKNOWN_TEMPLATE) {
+            return List.of();
+        }
+        outcome.orThrow();
+        final List<TroubleRow> rows = new ArrayList<>();
+        for (final var row : new TroublesReplyDecoder()
+                .wrapAndApplyHeader(calls.reply(), 0, messageHeader())
+                .rows()) {
+            rows.add(new TroubleRow(
+                    row.kind(),
+                    (int) row.subject(),
+                    row.reason(),
+                    row.expected(),
+                    row.found(),
+                    row.port() == 0
+                            ? ""
+                            : IpAddresses.format(row.ip().high(), row.ip().low()),
+                    row.port(),
+                    row.text()));
         }
         return rows;
     }

@@ -1,7 +1,10 @@
 package io.stowage.client.chunk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
@@ -12,6 +15,8 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.RegistrationWriter;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -53,6 +58,18 @@ final class ChunkFrames {
         identity.writeTo(find.header(), correlationId);
         return MessageHeaderEncoder.ENCODED_LENGTH
                 + find.chunk(identity.sender()).encodedLength();
+    }
+
+    int diskGone(final CommandIdentity identity, final ChunkRegistration registration, final String text) {
+        final DiskGoneEncoder gone = Blank.message(new DiskGoneEncoder(), buffer, messageHeader);
+        identity.writeTo(gone.header(), identity.nextCorrelationId());
+        final IpAddresses.Words ip = IpAddresses.parse(registration.ip());
+        gone.ip().high(ip.high()).low(ip.low());
+        // The encoder stops before the first character that does not fit whole.
+        final ByteBuffer bytes = ByteBuffer.allocate(DiskGoneEncoder.textLength());
+        UTF_8.newEncoder().encode(CharBuffer.wrap(text), bytes, true);
+        return MessageHeaderEncoder.ENCODED_LENGTH
+                + gone.port(registration.port()).putText(bytes.array(), 0).encodedLength();
     }
 
     int keepAlive(

@@ -63,6 +63,8 @@ public final class ChunkProtocol {
     private long topologyVersion;
     private long nodeMapVersion;
     private @Nullable Refusal refusal;
+    private @Nullable String goneText;
+    private boolean isGoneTold;
 
     /**
      * Makes a protocol that waits for its first session.
@@ -142,6 +144,9 @@ public final class ChunkProtocol {
             timed = true;
             dueNs = nowNs;
         }
+        if (goneText != null) {
+            return tellDiskGone(out, goneText, nowNs);
+        }
         return switch (state) {
             case DISCONNECTED, REOPEN, STOPPED -> 0;
             case REGISTER_NODE -> registerNode(out, nowNs);
@@ -219,6 +224,27 @@ public final class ChunkProtocol {
     }
 
     /**
+     * The chunk's disk is gone. From now on the server is told so in place of registrations and keepalives, and takes the chunk at this address for lost at once;
+     * one that is too old for that finds it silent. A disk that comes back needs a new client.
+     *
+     * @param text for operators: which disk, and what is in its place; the first 128 bytes count.
+     */
+    public void diskGone(final String text) {
+        timed &= text.equals(goneText);
+        goneText = text;
+        awaitedCorrelationId = 0;
+    }
+
+    /**
+     * Whether what {@link #diskGone} says has been sent.
+     *
+     * @return false before a session took it.
+     */
+    public boolean isDiskGoneTold() {
+        return isGoneTold;
+    }
+
+    /**
      * Where this client stands.
      *
      * @return its state.
@@ -270,6 +296,17 @@ public final class ChunkProtocol {
         final long correlationId = identity.nextCorrelationId();
         final int length = frames.registerChunk(identity, correlationId, registration);
         return send(out, length, correlationId, ChunkState.AWAIT_CHUNK, nowNs);
+    }
+
+    private int tellDiskGone(final FrameSink out, final String text, final long nowNs) {
+        if (nowNs - dueNs < 0
+                || state == ChunkState.STOPPED
+                || out.offer(frames.buffer(), 0, frames.diskGone(identity, registration, text)) < 0) {
+            return 0;
+        }
+        isGoneTold = true;
+        dueNs = nowNs + settings.keepAliveIntervalNs();
+        return 1;
     }
 
     private int keepAlive(final FrameSink out, final long nowNs) {

@@ -7,6 +7,7 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.LeaseOwnerHintEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
@@ -16,6 +17,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Troubles;
 
 /**
  * The only code that changes a chunk's admin state, health or isolation, and with them the counts, the candidates of
@@ -25,7 +27,8 @@ import io.stowage.engine.state.RulesLevel;
  *  health:  INITIALIZING --keepalive--> HEALTHY &lt;--&gt; WARNING      (each keepalive says which)
  *           HEALTHY, WARNING --session timeout--> DISCONNECTED --recover delay--> LOST
  *           DISCONNECTED, LOST --keepalive--> HEALTHY or WARNING
- *           INITIALIZING is never timed out: a chunk that was only registered has nothing to lose
+ *           INITIALIZING --session timeout--> DISCONNECTED          (from level 3 of the rules on)
+ *           any --its disk is gone--> LOST, in maintenance DISCONNECTED
  *  admin:   IN_USE --remove--> REMOVING --cancel--> IN_USE
  *           REMOVING --nothing left--> REMOVED (the row goes)
  * </pre>
@@ -35,6 +38,7 @@ public final class ChunkStates {
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final CandidateIndex candidates;
+    private final Troubles troubles;
     private final Replies replies;
     private final ChunkStateChangedEncoder stateChanged = new ChunkStateChangedEncoder();
     private final LeaseOwnerHintEncoder leaseHint = new LeaseOwnerHintEncoder();
@@ -46,6 +50,7 @@ public final class ChunkStates {
      * @param chunks   chunks.
      * @param nodes    machines.
      * @param candidates to tell.
+     * @param troubles   to settle when a disk is back.
      * @param replies  to encode events in.
      */
     public ChunkStates(
@@ -53,7 +58,9 @@ public final class ChunkStates {
             final ChunkTable chunks,
             final NodeTable nodes,
             final CandidateIndex candidates,
+            final Troubles troubles,
             final Replies replies) {
+        this.troubles = troubles;
         this.cluster = cluster;
         this.chunks = chunks;
         this.nodes = nodes;
@@ -73,8 +80,18 @@ public final class ChunkStates {
         if (silence != 0) {
             nodes.addSilentChunks(chunks.node(chunk), silence);
         }
+        if (isAlive(health.value())) {
+            troubles.settle(TroubleKind.DISK_GONE, chunks.id(chunk));
+        }
         chunks.health(chunk, health.value());
         changed(command, chunk, wasEligible);
+    }
+
+    /** Nothing is gained by waiting for a disk that is known to be gone, unless somebody has announced work on its node. */
+    void diskGone(final CommandContext command, final int chunk) {
+        final boolean isWaitedFor = (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0
+                && chunks.health(chunk) != Health.LOST.value();
+        health(command, chunk, isWaitedFor ? Health.DISCONNECTED : Health.LOST);
     }
 
     void adminState(final CommandContext command, final int chunk, final AdminState state) {

@@ -107,11 +107,18 @@ public final class SilenceWatch {
         final long sessionTimeoutMs = config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);
         final long recoverDelayMs = config.value(Setting.RECOVER_DELAY_MS);
         final boolean excuses = cluster.level() >= RulesLevel.V0_2;
+        final boolean awaitsFirstKeepAlive = cluster.level() >= RulesLevel.V0_3;
         final int planned = silence.countPlanned();
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             final int health = chunks.health(chunk);
             if (health == Health.HEALTHY.value() || health == Health.WARNING.value()) {
                 if (activeMs - chunks.aliveAtMs(chunk) > sessionTimeoutMs) {
+                    states.health(command, chunk, Health.DISCONNECTED);
+                }
+            } else if (health == Health.INITIALIZING.value() && awaitsFirstKeepAlive && chunks.isUsed(chunk)) {
+                if (chunks.aliveAtMs(chunk) == 0) {
+                    chunks.awaitedFrom(chunk, activeMs);
+                } else if (activeMs - chunks.aliveAtMs(chunk) > sessionTimeoutMs) {
                     states.health(command, chunk, Health.DISCONNECTED);
                 }
             } else if (health == Health.DISCONNECTED.value()) {

@@ -2,6 +2,7 @@ package io.stowage.engine.query;
 
 import io.stowage.codecs.*;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
+import io.stowage.codecs.TroublesQueryDecoder;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.CommandShape;
@@ -19,6 +20,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
+import io.stowage.engine.state.Troubles;
 import java.util.function.LongSupplier;
 
 /** From a query to what answers it. */
@@ -32,6 +34,7 @@ public final class QueryDispatcher {
     private final HeadroomQueries headroomQueries;
     private final LeaseOwnerQueries leaseOwnerQueries;
     private final MemberListQueries memberListQueries;
+    private final TroubleQueries troubleQueries;
 
     /**
      * Ties the tables together.
@@ -49,6 +52,7 @@ public final class QueryDispatcher {
      * @param repositions that hold slots.
      * @param quotas    of extent managers.
      * @param paths     between nodes.
+     * @param troubles that were noted.
      * @param headroom  measures what a pool can lose.
      * @param stateHash computes the hash over all facts.
      */
@@ -66,6 +70,7 @@ public final class QueryDispatcher {
             final RepositionTable repositions,
             final QuotaTable quotas,
             final NodeHealthTable paths,
+            final Troubles troubles,
             final HeadroomMeasure headroom,
             final LongSupplier stateHash) {
         this.replies = replies;
@@ -78,6 +83,7 @@ public final class QueryDispatcher {
         headroomQueries = new HeadroomQueries(replies, config, pools, nodes, chunks, space, headroom);
         leaseOwnerQueries = new LeaseOwnerQueries(replies, chunks, paths);
         memberListQueries = new MemberListQueries(replies, members);
+        troubleQueries = new TroubleQueries(replies, troubles, chunks, ems);
     }
 
     /**
@@ -123,6 +129,7 @@ public final class QueryDispatcher {
             case HeadroomQueryDecoder.TEMPLATE_ID -> headroomQueries.headroom(query);
             case LeaseOwnerQueryDecoder.TEMPLATE_ID -> leaseOwnerQueries.leaseOwners(query);
             case MemberListQueryDecoder.TEMPLATE_ID -> memberListQueries.memberList(query);
+            case TroublesQueryDecoder.TEMPLATE_ID -> troubleQueries.troubles(query);
             default -> replies.send(query, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
         }
     }

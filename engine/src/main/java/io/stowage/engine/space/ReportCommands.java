@@ -6,6 +6,7 @@ import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceReplyEncoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
@@ -18,6 +19,8 @@ import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StagedRowTable;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -36,6 +39,7 @@ public final class ReportCommands {
     private final OpenReportTable open;
     private final ReportTurns turns;
     private final Reports reports;
+    private final Troubles troubles;
     private final Replies replies;
     private final ReportSpaceBeginDecoder begin = new ReportSpaceBeginDecoder();
     private final ReportSpaceRowsDecoder rows = new ReportSpaceRowsDecoder();
@@ -52,6 +56,7 @@ public final class ReportCommands {
      * @param staged  rows that are arriving.
      * @param open    reports that are open.
      * @param reports to put in force.
+     * @param troubles to note refusals in.
      * @param replies to answer with.
      */
     public ReportCommands(
@@ -62,7 +67,9 @@ public final class ReportCommands {
             final StagedRowTable staged,
             final OpenReportTable open,
             final Reports reports,
+            final Troubles troubles,
             final Replies replies) {
+        this.troubles = troubles;
         this.cluster = cluster;
         this.senders = senders;
         this.ems = ems;
@@ -120,6 +127,7 @@ public final class ReportCommands {
             reply(command, ResultCode.OK, fault, 0, 0, rows.version(), rowCount);
         } else {
             final ResultCode result = resultOf(fault);
+            noteRefusal(command, em, fault, open.faultExpected(em), open.faultFound(em));
             reply(command, result, fault, open.faultExpected(em), open.faultFound(em), open.version(em), rowCount);
         }
     }
@@ -197,10 +205,23 @@ public final class ReportCommands {
         if (fault == Reason.NONE) {
             reports.takeEffect(em, widths);
             senders.seen(command, em);
+            troubles.settle(TroubleKind.REPORT_REFUSED, ems.id(em));
         } else {
             reports.discard(em);
+            noteRefusal(command, em, fault, expected, found);
         }
         reply(command, resultOf(fault), fault, expected, found, version, rowCount);
+    }
+
+    /** Reports that do not fit side by side take turns: that is no trouble. */
+    private void noteRefusal(
+            final CommandContext command, final int em, final Reason fault, final long expected, final long found) {
+        if (fault != Reason.LIMIT_REACHED) {
+            final Trouble trouble = troubles.note(TroubleKind.REPORT_REFUSED, ems.id(em), command.timestampMs());
+            trouble.reason = fault;
+            trouble.expected = expected;
+            trouble.found = found;
+        }
     }
 
     private boolean isOpen(final CommandContext command, final int em, final long version) {

@@ -327,6 +327,11 @@ public final class ChunkTable extends RowTable {
         buffer.putLong(offset + ACKED_POSITION, position);
     }
 
+    /** The silence of a chunk that was never heard from counts from here. */
+    public void awaitedFrom(final int row, final long activeMs) {
+        buffer.putLong(offset(row) + ALIVE_AT, activeMs);
+    }
+
     /** As {@link #alive}, where the keepalive is no entry of the log. */
     public void heard(final int row, final long timestampMs, final long activeMs) {
         final int offset = offset(row);

@@ -1,5 +1,7 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.DiskGoneDecoder;
+
 /**
  * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
  * that it left alone, or answers otherwise, does so from its own level on and keeps the old way below.
@@ -52,5 +54,13 @@ public final class RulesLevel {
 
     private static int version(final int major, final int minor) {
         return major << Short.SIZE | minor;
+    }
+
+    /**
+     * The level from which on a member of a cluster takes a command into its log. Below it an older member may be among them, which does not know the command:
+     * all have to leave it out alike.
+     */
+    public static int ofCommand(final int templateId) {
+        return templateId == DiskGoneDecoder.TEMPLATE_ID ? V0_3 : V0_1;
     }
 }

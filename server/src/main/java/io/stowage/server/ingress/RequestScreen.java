@@ -8,8 +8,10 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.Speaker;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -46,6 +48,7 @@ public final class RequestScreen {
     private final long clusterLow;
     private final int maxFrameLength;
 
+    private IntSupplier level = () -> RulesLevel.NEWEST;
     private long correlationId;
     private ResultCode result = ResultCode.OK;
     private Reason reason = Reason.NONE;
@@ -71,6 +74,12 @@ public final class RequestScreen {
         this.maxFrameLength = maxFrameLength;
     }
 
+    /** For a member of a cluster: it knows no command of a level that is not in force, just as an older member beside it. */
+    public RequestScreen atLevel(final IntSupplier inForce) {
+        level = inForce;
+        return this;
+    }
+
     /**
      * Looks at a frame.
      *
@@ -90,7 +99,7 @@ public final class RequestScreen {
             return refuse(ResultCode.MALFORMED, Reason.WRONG_SCHEMA, MessageHeaderDecoder.SCHEMA_ID, header.schemaId());
         }
         final int templateId = header.templateId();
-        if (!authorisation.isKnown(templateId)) {
+        if (!authorisation.isKnown(templateId) || RulesLevel.ofCommand(templateId) > level.getAsInt()) {
             return refuse(ResultCode.MALFORMED, Reason.UNKNOWN_TEMPLATE, 0, templateId);
         }
         final int needed = SBE_HEADER_LENGTH + Math.max(header.blockLength(), CommandHeaderDecoder.ENCODED_LENGTH);

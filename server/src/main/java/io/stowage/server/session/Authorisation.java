@@ -1,6 +1,7 @@
 package io.stowage.server.session;
 
 import io.stowage.codecs.ChunkFramesDecoder;
+import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.MemberControlDecoder;
@@ -24,7 +25,7 @@ import java.util.function.IntPredicate;
  * <caption>Roles and what they may send</caption>
  * <tr><th>role</th><th>commands</th><th>queries</th></tr>
  * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space</td><td>all</td></tr>
- * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, FindPeers</td><td>all</td></tr>
+ * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>all</td></tr>
  * <tr><td>SERVICE_MANAGER</td><td>SetLicence; SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
  * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
@@ -40,6 +41,7 @@ public final class Authorisation {
         RegisterNodeDecoder.TEMPLATE_ID,
         RegisterChunkDecoder.TEMPLATE_ID,
         KeepAliveDecoder.TEMPLATE_ID,
+        DiskGoneDecoder.TEMPLATE_ID,
         FindPeersDecoder.TEMPLATE_ID
     };
 
@@ -48,7 +50,8 @@ public final class Authorisation {
     /** Whatever is not the business of somebody else. */
     private static final int[] OF_OPERATORS = of(templateId -> Templates.isCommand(templateId)
             && !Templates.isOfExtentManagers(templateId)
-            && templateId != KeepAliveDecoder.TEMPLATE_ID);
+            && templateId != KeepAliveDecoder.TEMPLATE_ID
+            && templateId != DiskGoneDecoder.TEMPLATE_ID);
 
     /** In a cluster only: a server that stands alone knows of no members. */
     private static final int[] OF_OPERATORS_OF_MEMBERS = {MemberControlDecoder.TEMPLATE_ID};

@@ -24,7 +24,7 @@ class AuthorisationTest {
 
     @Test
     void shouldLetChunksSendTheirOwn() {
-        assertThat(commandsOf(Role.CHUNK, true)).containsExactly(20, 24, 32, 34);
+        assertThat(commandsOf(Role.CHUNK, true)).containsExactly(20, 24, 32, 34, 35);
     }
 
     @Test
@@ -42,7 +42,7 @@ class AuthorisationTest {
         assertThat(commandsOf(Role.OPERATOR, false))
                 .doesNotContainAnyElementsOf(commandsOf(Role.EXTENT_MANAGER, true))
                 .doesNotContain(KeepAliveDecoder.TEMPLATE_ID)
-                .hasSize(COMMANDS.size() - commandsOf(Role.EXTENT_MANAGER, true).size() - 1);
+                .hasSize(COMMANDS.size() - commandsOf(Role.EXTENT_MANAGER, true).size() - 2);
     }
 
     @Test

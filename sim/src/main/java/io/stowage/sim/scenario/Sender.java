@@ -1,5 +1,6 @@
 package io.stowage.sim.scenario;
 
+import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetLicenceDecoder;
@@ -26,7 +27,7 @@ enum Sender {
     /** Who sends a message. */
     static Sender of(final int templateId) {
         return switch (templateId) {
-            case KeepAliveDecoder.TEMPLATE_ID -> CHUNK;
+            case KeepAliveDecoder.TEMPLATE_ID, DiskGoneDecoder.TEMPLATE_ID -> CHUNK;
             case SetLicenceDecoder.TEMPLATE_ID, SetMemberListDecoder.TEMPLATE_ID -> SERVICE_MANAGER;
             default -> Templates.isOfExtentManagers(templateId) ? EXTENT_MANAGER : OPERATOR;
         };

@@ -50,8 +50,13 @@ final class ChunkAgent implements AutoCloseable {
     private final NodePlan plan;
     private final List<Supplier<SessionContext>> ways;
     private final ChunkDisks disks;
-    /** None while the disk is not there: whoever says nothing counts as silent, then as lost, and is rebuilt. */
+    /** None while the disk is not there. */
     private @Nullable ChunkClient client;
+
+    /** Tells the server that the disk is gone, in a session that speaks for no chunk: the disk may be alive in another node. */
+    private @Nullable ChunkClient messenger;
+
+    private String goneText = "";
 
     private @Nullable ChunkIdentity identity;
     private int way;
@@ -94,14 +99,16 @@ final class ChunkAgent implements AutoCloseable {
         markNs = lookNs;
     }
 
-    private ChunkClient connect() {
+    private ChunkClient.Context context() {
         impatientNs = System.nanoTime() + PATIENCE_NS;
-        final ChunkClient.Context context = new ChunkClient.Context()
+        return new ChunkClient.Context()
                 .session(ways.get(way).get())
                 .settings(ChunkSettings.DEFAULTS.withKeepAliveIntervalNs(plan.keepAliveIntervalNs()))
-                .registration(plan.registration(site))
-                .probe(this::measure)
-                .listener(new Listener());
+                .registration(plan.registration(site));
+    }
+
+    private ChunkClient connect() {
+        final ChunkClient.Context context = context().probe(this::measure).listener(new Listener());
         if (identity != null && !mayChangeCluster) {
             context.identity(identity);
         }
@@ -111,7 +118,7 @@ final class ChunkAgent implements AutoCloseable {
     int poll() {
         final ChunkClient open = client;
         if (open == null) {
-            return seek();
+            return seek() + tellGone();
         }
         if (isGone()) {
             open.close();
@@ -137,6 +144,24 @@ final class ChunkAgent implements AutoCloseable {
         client = null;
         lookNs = System.nanoTime();
         return 1;
+    }
+
+    /** A disk that merely does not answer may be slow: its chunk falls silent, and gets the usual time. */
+    private int tellGone() {
+        if (place != ChunkDisks.Place.MISSING && place != ChunkDisks.Place.EMPTY) {
+            CloseHelper.close(messenger);
+            messenger = null;
+            return 0;
+        }
+        ChunkClient open = messenger;
+        if (open == null || (!open.isDiskGoneTold() && System.nanoTime() - impatientNs > 0)) {
+            way = open == null ? way : (way + 1) % ways.size();
+            CloseHelper.close(open);
+            open = ChunkClient.asyncConnect(context());
+            messenger = open;
+        }
+        open.diskGone(goneText);
+        return open.poll();
     }
 
     /** Connects once the disk is there. */
@@ -167,6 +192,7 @@ final class ChunkAgent implements AutoCloseable {
         }
         emptyLooks = look.place() == ChunkDisks.Place.EMPTY ? emptyLooks + 1 : 0;
         place = look.place();
+        goneText = look.text();
         switch (place) {
             case ITS_OWN -> {}
             case EMPTY -> trouble("its disk is gone: " + look.text());
@@ -177,7 +203,7 @@ final class ChunkAgent implements AutoCloseable {
         }
     }
 
-    /** Whether its disk is not there: nothing is said for it any more. */
+    /** Whether its disk is not there: it sends no keepalives. */
     boolean isGone() {
         return switch (place) {
             case ITS_OWN -> false;
@@ -186,9 +212,9 @@ final class ChunkAgent implements AutoCloseable {
         };
     }
 
-    /** Whether an empty disk stays in place of this chunk's: time for a new chunk. */
+    /** Whether an empty disk stays in place of this chunk's, and the server was told: time for a new chunk. */
     boolean isReplaced() {
-        return client == null && emptyLooks > 1;
+        return messenger != null && messenger.isDiskGoneTold() && emptyLooks > 1;
     }
 
     /** Speaks for the node's network too; null: another chunk does. */
@@ -245,7 +271,7 @@ final class ChunkAgent implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.close(client);
+        CloseHelper.closeAll(client, messenger);
     }
 
     private void measure(final ChunkMeasurement measurement) {

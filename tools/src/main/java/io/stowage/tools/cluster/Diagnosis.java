@@ -1,14 +1,19 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.MemberAnswer;
+import io.stowage.client.ResultText;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
+import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SilenceHold;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
 import java.time.Instant;
@@ -18,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a cluster, the worst first: the one place where findings are made. */
@@ -40,6 +46,7 @@ record Diagnosis(List<Finding> findings) {
                     "the time of the cluster and of this machine are " + Text.duration(seen.clockApartMs()) + " apart",
                     List.of()));
         }
+        addTroubles(findings, seen);
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
@@ -90,6 +97,54 @@ record Diagnosis(List<Finding> findings) {
                 silent));
     }
 
+    private static void addTroubles(final List<Finding> findings, final Observation seen) {
+        final List<Concern> ems = troubles(seen, TroubleKind.REPORT_REFUSED)
+                .map(trouble -> new Concern("extent manager", trouble.subject(), "", whyRefused(trouble)))
+                .toList();
+        if (!ems.isEmpty()) {
+            final boolean isAwaited =
+                    ems.stream().anyMatch(em -> seen.emsThatOweReports().contains(em.id()));
+            findings.add(new Finding(
+                    HealthCode.REPORT_REFUSED,
+                    isAwaited ? Level.ERROR : Level.WARN,
+                    "the reports of " + Text.count(ems.size(), "extent manager") + " are refused",
+                    ems));
+        }
+        addState(
+                findings,
+                HealthCode.DISK_GONE,
+                " without its disk",
+                " without their disks",
+                troubles(seen, TroubleKind.DISK_GONE)
+                        .map(trouble -> chunk(seen, trouble, trouble.text().replaceAll("\\p{Cc}", "?")))
+                        .toList());
+        addState(
+                findings,
+                HealthCode.CHUNK_DUPLICATE,
+                " whose id is on a second disk",
+                " whose ids are on second disks",
+                troubles(seen, TroubleKind.REGISTRATION_REFUSED)
+                        .map(trouble ->
+                                chunk(seen, trouble, "refused at " + Text.address(trouble.ip(), trouble.port())))
+                        .toList());
+    }
+
+    private static Stream<TroubleRow> troubles(final Observation seen, final TroubleKind kind) {
+        return seen.troubles().stream()
+                .filter(trouble -> trouble.kind() == kind)
+                .sorted(Comparator.comparingInt(TroubleRow::subject));
+    }
+
+    private static Concern chunk(final Observation seen, final TroubleRow trouble, final String detail) {
+        return new Concern("chunk", trouble.subject(), seen.fleet().chunkName(trouble.subject()), detail);
+    }
+
+    private static String whyRefused(final TroubleRow report) {
+        return report.reason() == Reason.UNKNOWN_CHUNK_IN_ROW
+                ? "has segments on chunk " + Integer.toUnsignedString((int) report.found()) + ", which is not known"
+                : ResultText.of(ResultCode.MALFORMED, report.reason(), report.expected(), report.found());
+    }
+
     private static void addChunks(final List<Finding> findings, final Observation seen) {
         if (!seen.emsThatOweReports().isEmpty()) {
             findings.add(Finding.of(
@@ -97,7 +152,14 @@ record Diagnosis(List<Finding> findings) {
                     "nothing is placed before all extent managers have reported: "
                             + Text.count(seen.emsThatOweReports().size()) + " not yet",
                     seen.emsThatOweReports().stream()
-                            .map(em -> Concern.of("extent manager", em, ""))
+                            .map(em -> new Concern(
+                                    "extent manager",
+                                    em,
+                                    "",
+                                    troubles(seen, TroubleKind.REPORT_REFUSED)
+                                                    .anyMatch(report -> report.subject() == em)
+                                            ? "runs, and its report is refused"
+                                            : ""))
                             .toList()));
         }
         if (seen.status().eligible() == 0) {

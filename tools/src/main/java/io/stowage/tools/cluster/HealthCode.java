@@ -20,25 +20,41 @@ enum HealthCode {
             Level.WARN),
     /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
+    /** An extent manager runs, and what it says is not taken. */
+    REPORT_REFUSED(
+            "Extent managers run, and their reports are refused: what they hold is not counted as it is. Error: nothing is placed before they are taken.",
+            "start the daemon of a chunk that is not known; if it is gone for good, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
+            Level.WARN,
+            Level.ERROR),
     /** After a start afresh. */
     REPORTS_AWAITED(
             "The state was started afresh, and nothing is placed before all extent managers have reported.",
-            "start them, or remove one that is gone: 'stowage em remove EM'",
+            "start those that do not run. 'stowage em remove EM' is for one that is gone for good: its segments stop counting",
             Level.ERROR),
     /** Nothing can be placed. */
     NO_CHUNK_USABLE(
             "No chunk takes new data: none is healthy, in use and not isolated.",
             "'stowage chunk list' shows the state of each",
             Level.ERROR),
+    /** Daemons without their disks. */
+    DISK_GONE(
+            "Daemons do not find their disks. The segments there count as missing at once, unless the node is in maintenance.",
+            "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk remove CHUNK' for the old one",
+            Level.WARN),
+    /** Two disks of one identity. */
+    CHUNK_DUPLICATE(
+            "A disk carries the id of a chunk that is alive at another address, and is refused.",
+            "stop the daemon of the disk that is a copy, and empty that disk; one that was just moved is taken once its old place is silent",
+            Level.WARN),
     /** Lost chunks. */
     CHUNK_LOST(
-            "Chunks were silent for too long: their segments count as missing, and are rebuilt elsewhere.",
+            "Chunks were silent for too long, or their disks are gone: their segments count as missing, and are rebuilt elsewhere.",
             "'stowage recover status' shows how far that is; 'stowage chunk remove CHUNK' if one will not come back",
             Level.WARN),
     /** Silent chunks. */
     CHUNK_SILENT(
             "Chunks are silent, and are taken for lost after `RECOVER_DELAY_MS`.",
-            "start them, and look at the network of their nodes; the log of a node's agent names a disk that is gone",
+            "start them, and look at the network of their nodes",
             Level.WARN),
     /** Many silent chunks. */
     MASS_FAILURE(

@@ -9,6 +9,7 @@ import io.stowage.client.blocking.MemberRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.TroubleRow;
 import io.stowage.tools.connect.ServerConnection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param losses            the worst one of each; none where the server is too old to tell.
  * @param silent            chunks.
  * @param emsThatOweReports ids.
+ * @param troubles          that chunks and extent managers cannot settle by themselves.
  * @param members           as they answer themselves; none of a server that stands alone.
  * @param steering          with what the network is like.
  * @param recovery          of each extent manager.
@@ -34,6 +36,7 @@ record Observation(
         List<LossRow> losses,
         List<SilentChunk> silent,
         List<Integer> emsThatOweReports,
+        List<TroubleRow> troubles,
         List<MemberAnswer> members,
         SteeringStatus steering,
         List<RecoveryRow> recovery,
@@ -44,7 +47,9 @@ record Observation(
         final long apartMs = Math.max(askedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
         // Most clusters are well most of the time, and thousands of rows cost time.
         final List<LossRow> losses = operator.worstLosses();
-        final boolean isWell = status.healthy() == status.chunks()
+        final List<TroubleRow> troubles = operator.troubles();
+        final boolean isWell = troubles.isEmpty()
+                && status.healthy() == status.chunks()
                 && status.isolated() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0);
         return new Observation(
@@ -54,6 +59,7 @@ record Observation(
                 losses,
                 status.disconnected() == 0 ? List.of() : operator.silentChunks(),
                 operator.emsThatOweReports(),
+                troubles,
                 members(operator, connection),
                 operator.steering(),
                 operator.recovery(),
@@ -72,6 +78,7 @@ record Observation(
                         seen.losses,
                         seen.silent,
                         seen.emsThatOweReports,
+                        seen.troubles,
                         seen.members,
                         seen.steering,
                         seen.recovery,

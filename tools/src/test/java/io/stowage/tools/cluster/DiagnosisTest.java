@@ -11,12 +11,15 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -36,6 +39,7 @@ class DiagnosisTest {
         private List<LossRow> losses = List.of();
         private List<SilentChunk> silent = List.of();
         private List<Integer> emsThatOweReports = List.of();
+        private List<TroubleRow> troubles = List.of();
         private List<MemberAnswer> members = List.of();
         private SteeringStatus steering = STEERING;
         private List<RecoveryRow> recovery = List.of();
@@ -49,6 +53,7 @@ class DiagnosisTest {
                     losses,
                     silent,
                     emsThatOweReports,
+                    troubles,
                     members,
                     steering,
                     recovery,
@@ -63,6 +68,30 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().level()).isEqualTo(Level.OK);
         assertThat(seen.diagnosis().findings()).isEmpty();
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false)).isEqualTo("OK");
+    }
+
+    @Test
+    void shouldNameARefusedReportBeforeItAdvisesToStartAnybody() {
+        seen.troubles =
+                List.of(new TroubleRow(TroubleKind.REPORT_REFUSED, 7, Reason.UNKNOWN_CHUNK_IN_ROW, 0, 4, "", 0, ""));
+        assertThat(seen.diagnosis().level()).isEqualTo(Level.WARN);
+
+        seen.emsThatOweReports = List.of(7);
+        assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
+                .startsWith("ERROR REPORT_REFUSED: the reports of 1 extent manager are refused")
+                .contains("extent manager 7: has segments on chunk 4, which is not known", "--id CHUNK")
+                .contains("extent manager 7: runs, and its report is refused");
+    }
+
+    @Test
+    void shouldNameDisksThatAreGoneOrThereTwice() {
+        seen.troubles = List.of(
+                new TroubleRow(TroubleKind.DISK_GONE, 2, Reason.NONE, 0, 0, "", 0, "no directory /d\n\u001b[2J"),
+                new TroubleRow(TroubleKind.REGISTRATION_REFUSED, 3, Reason.CHUNK_ELSEWHERE, 0, 3, "10.0.0.9", 7, ""));
+
+        assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
+                .contains("WARN DISK_GONE: 1 chunk without its disk", "chunk 2: no directory /d??[2J")
+                .contains("WARN CHUNK_DUPLICATE", "chunk 3: refused at 10.0.0.9:7");
     }
 
     @Test

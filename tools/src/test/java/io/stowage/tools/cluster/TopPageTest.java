@@ -33,6 +33,7 @@ class TopPageTest {
                     List.of(),
                     List.of(),
                     List.of(),
+                    List.of(),
                     STEERING,
                     List.of(),
                     fleet()),

@@ -100,10 +100,11 @@ public final class StowageService implements ClusteredService {
         this.meter = new LoopMeter(SystemNanoClock.INSTANCE, host.status().batchTimes());
         final UUID clusterId = ctx.clusterId();
         this.screen = new RequestScreen(
-                Authorisation.ofMember(ctx.sessions().operatorMayActForOthers()),
-                clusterId.getMostSignificantBits(),
-                clusterId.getLeastSignificantBits(),
-                ctx.maxCommandBytes());
+                        Authorisation.ofMember(ctx.sessions().operatorMayActForOthers()),
+                        clusterId.getMostSignificantBits(),
+                        clusterId.getLeastSignificantBits(),
+                        ctx.maxCommandBytes())
+                .atLevel(engine::level);
         this.chunkEntries = new ChunkEntries(screen, this::apply);
     }
 

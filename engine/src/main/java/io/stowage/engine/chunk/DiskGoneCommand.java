@@ -1,0 +1,49 @@
+package io.stowage.engine.chunk;
+
+import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.table.RowTable;
+
+/**
+ * A daemon does not find its disk. It names its address and no id: if the disk was put into another node, and has registered there, this says nothing of it.
+ */
+public final class DiskGoneCommand {
+    private final NodeTable nodes;
+    private final ChunkTable chunks;
+    private final ChunkStates states;
+    private final Troubles troubles;
+    private final Replies replies;
+    private final DiskGoneDecoder diskGone = new DiskGoneDecoder();
+
+    public DiskGoneCommand(
+            final NodeTable nodes,
+            final ChunkTable chunks,
+            final ChunkStates states,
+            final Troubles troubles,
+            final Replies replies) {
+        this.nodes = nodes;
+        this.chunks = chunks;
+        this.states = states;
+        this.troubles = troubles;
+        this.replies = replies;
+    }
+
+    public void diskGone(final CommandContext command) {
+        diskGone.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final int node = nodes.findByIp(diskGone.ip().high(), diskGone.ip().low());
+        final int chunk = node == RowTable.NONE ? RowTable.NONE : chunks.findByEndpoint(node, diskGone.port());
+        if (chunk == RowTable.NONE) {
+            replies.send(command, ResultCode.UNKNOWN_CHUNK);
+            return;
+        }
+        states.diskGone(command, chunk);
+        diskGone.getText(troubles.note(TroubleKind.DISK_GONE, chunks.id(chunk), command.timestampMs()).text, 0);
+        replies.send(command, ResultCode.OK);
+    }
+}

@@ -1,0 +1,68 @@
+package io.stowage.engine.query;
+
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.codecs.TroublesReplyEncoder;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
+import io.stowage.engine.table.RowTable;
+
+/** The troubles that still last. */
+final class TroubleQueries {
+    /** A refused daemon tries again within seconds; one that does not was stopped. */
+    private static final long RETRY_MS = 30_000;
+
+    private final Replies replies;
+    private final Troubles troubles;
+    private final ChunkTable chunks;
+    private final ExtentManagerTable ems;
+    private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
+
+    TroubleQueries(
+            final Replies replies, final Troubles troubles, final ChunkTable chunks, final ExtentManagerTable ems) {
+        this.replies = replies;
+        this.troubles = troubles;
+        this.chunks = chunks;
+        this.ems = ems;
+    }
+
+    void troubles(final CommandContext query) {
+        int count = 0;
+        for (int i = 0; i < troubles.count(); i++) {
+            count += lasts(troubles.get(i), query.timestampMs()) ? 1 : 0;
+        }
+        reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(reply.header(), query, ResultCode.OK, Reason.NONE);
+        final TroublesReplyEncoder.RowsEncoder rows = reply.rowsCount(count);
+        for (int i = 0; i < troubles.count(); i++) {
+            final Trouble trouble = troubles.get(i);
+            if (lasts(trouble, query.timestampMs())) {
+                rows.next()
+                        .expected(trouble.expected)
+                        .found(trouble.found)
+                        .subject(Integer.toUnsignedLong(trouble.subject))
+                        .port(trouble.port)
+                        .reason(trouble.reason)
+                        .kind(trouble.kind)
+                        .putText(trouble.text, 0)
+                        .ip()
+                        .high(trouble.ipHigh)
+                        .low(trouble.ipLow);
+            }
+        }
+        replies.send(query, reply.encodedLength());
+    }
+
+    private boolean lasts(final Trouble trouble, final long nowMs) {
+        if (trouble.kind == TroubleKind.REPORT_REFUSED) {
+            return ems.findById(trouble.subject) != RowTable.NONE;
+        }
+        return chunks.findById(trouble.subject) != RowTable.NONE
+                && (trouble.kind == TroubleKind.DISK_GONE || Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS);
+    }
+}

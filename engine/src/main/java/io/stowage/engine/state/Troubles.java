@@ -1,0 +1,90 @@
+package io.stowage.engine.state;
+
+import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.TroubleKind;
+import java.util.Arrays;
+
+/**
+ * What chunks and extent managers cannot settle by themselves, noted so that operators can be told. No decision reads it, and no snapshot or hash holds it:
+ * whoever has a trouble keeps telling it. Allocates nothing.
+ */
+public final class Troubles {
+    /** So many fit into one reply, also on a small channel; the oldest gives way. */
+    public static final int CAPACITY = 128;
+
+    private final Trouble[] all = new Trouble[CAPACITY];
+    private int count;
+
+    /** One for each kind and subject. Fields that its kind has no use for are zero. */
+    public static final class Trouble {
+        public final byte[] text = new byte[DiskGoneDecoder.textLength()];
+        public TroubleKind kind = TroubleKind.NULL_VAL;
+        public int subject;
+        public long toldAtMs;
+        public Reason reason = Reason.NONE;
+        public long expected;
+        public long found;
+        public long ipHigh;
+        public long ipLow;
+        public int port;
+
+        private Trouble() {}
+    }
+
+    public Troubles() {
+        Arrays.setAll(all, index -> new Trouble());
+    }
+
+    /** Notes a trouble in place of the one before of its kind and subject; the caller fills in the rest. */
+    public Trouble note(final TroubleKind kind, final int subject, final long nowMs) {
+        final int known = indexOf(kind, subject);
+        final Trouble trouble = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
+        Arrays.fill(trouble.text, (byte) 0);
+        trouble.kind = kind;
+        trouble.subject = subject;
+        trouble.toldAtMs = nowMs;
+        trouble.reason = Reason.NONE;
+        trouble.expected = 0;
+        trouble.found = 0;
+        trouble.ipHigh = 0;
+        trouble.ipLow = 0;
+        trouble.port = 0;
+        return trouble;
+    }
+
+    /** A trouble is over, if there was one. */
+    public void settle(final TroubleKind kind, final int subject) {
+        final int index = indexOf(kind, subject);
+        if (index >= 0) {
+            final Trouble spare = all[index];
+            all[index] = all[--count];
+            all[count] = spare;
+        }
+    }
+
+    public int count() {
+        return count;
+    }
+
+    public Trouble get(final int index) {
+        return all[index];
+    }
+
+    private int indexOf(final TroubleKind kind, final int subject) {
+        for (int i = 0; i < count; i++) {
+            if (all[i].kind == kind && all[i].subject == subject) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private int oldest() {
+        int oldest = 0;
+        for (int i = 1; i < count; i++) {
+            oldest = all[i].toldAtMs < all[oldest].toldAtMs ? i : oldest;
+        }
+        return oldest;
+    }
+}

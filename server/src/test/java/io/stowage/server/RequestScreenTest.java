@@ -1,0 +1,37 @@
+package io.stowage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.DiskGoneEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Blank;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.ingress.RequestScreen;
+import io.stowage.server.ingress.RequestScreen.Verdict;
+import io.stowage.server.session.Authorisation;
+import io.stowage.server.session.Speaker;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+class RequestScreenTest {
+    private record Daemon(Role role, int sender) implements Speaker {}
+
+    /** Else its log would have an entry that the log of a member of version 0.2 has not. */
+    @Test
+    void shouldKnowNoCommandOfALevelThatIsNotInForce() {
+        final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+        final DiskGoneEncoder gone = Blank.message(new DiskGoneEncoder(), frame, new MessageHeaderEncoder());
+        gone.header().clusterHigh(1).clusterLow(2).role(Role.CHUNK);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + gone.encodedLength();
+        final RequestScreen screen = new RequestScreen(Authorisation.ofMember(false), 1, 2, 4096);
+        final Speaker daemon = new Daemon(Role.CHUNK, 0);
+
+        assertThat(screen.atLevel(() -> RulesLevel.V0_2).check(daemon, frame, 0, length))
+                .isEqualTo(Verdict.REFUSE);
+        assertThat(screen.reason()).isEqualTo(Reason.UNKNOWN_TEMPLATE);
+        assertThat(screen.atLevel(() -> RulesLevel.V0_3).check(daemon, frame, 0, length))
+                .isEqualTo(Verdict.COMMAND);
+    }
+}
