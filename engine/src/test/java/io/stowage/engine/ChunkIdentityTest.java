@@ -129,6 +129,7 @@ class ChunkIdentityTest {
         assertThat(claim("10.0.9.4", 0, 2)).isEqualTo(4);
         assertThat(fixture.registerChunk("10.0.9.4", PORT, Role.CHUNK, 3, 3)).isEqualTo(ResultCode.CONFLICT);
         putBack(1_000);
+        assertThat(keepAlive(5, 2)).as("its disk may be anywhere").isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(claim("10.0.9.5", 0, 2)).as("5 may be taken since the copy").isEqualTo(1_000);
     }
 

@@ -50,7 +50,7 @@ class SimCommandTest {
     void shouldRunHistoriesOfDisks() {
         // when
         final JsonNode json =
-                Cli.run("sim", "--disks", "--seeds", "5", "--json").json();
+                Cli.parse(Cli.run("sim", "--disks", "--seeds", "5", "--json").out());
 
         // then
         assertThat(json.get("steps").longValue()).isEqualTo(5 * 400);

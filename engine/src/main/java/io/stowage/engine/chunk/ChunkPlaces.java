@@ -91,14 +91,9 @@ public final class ChunkPlaces {
 
     /** Another disk is where that of a chunk was: its segments are missing at once, unless its node is being worked on. */
     void displace(final CommandContext command, final int chunk) {
-        final int node = chunks.node(chunk);
-        chunks.place(chunk, node, NOWHERE);
+        chunks.place(chunk, chunks.node(chunk), NOWHERE);
         endSpeaking(chunk);
-        if (!nodes.inMaintenance(node)) {
-            states.health(command, chunk, Health.LOST);
-        } else if (chunks.isPresent(chunk)) {
-            states.health(command, chunk, Health.DISCONNECTED);
-        }
+        states.diskGone(command, chunk);
     }
 
     /**
@@ -108,9 +103,11 @@ public final class ChunkPlaces {
      */
     public void doubtAll(final CommandContext command) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
-            if (chunks.isUsed(chunk) && chunks.claim(chunk) != Claim.ANYBODY) {
+            // One that was never heard may have been claimed since.
+            final boolean wasHeard = chunks.incarnation(chunk) != 0;
+            if (chunks.isUsed(chunk) && (chunks.claim(chunk) != Claim.ANYBODY || !wasHeard)) {
                 chunks.claim(chunk, Claim.NOBODY);
-                if (chunks.isPresent(chunk) && chunks.incarnation(chunk) != 0) {
+                if (chunks.isPresent(chunk) && wasHeard) {
                     states.health(command, chunk, Health.DISCONNECTED);
                 }
             }

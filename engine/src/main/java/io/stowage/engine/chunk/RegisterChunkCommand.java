@@ -129,7 +129,7 @@ public final class RegisterChunkCommand {
                 }
             } else if (known != there && keepsId(command) && hasClaimed(command, known)) {
                 // Clones that start in the same millisecond: their keepalives could not be told apart. This one takes
-                // the next incarnation.
+                // another incarnation.
                 final long incarnation = command.header().incarnation();
                 replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
             } else if (known != there && isHeld(command, known)) {
@@ -174,7 +174,7 @@ public final class RegisterChunkCommand {
         return !keepsId(command) || isKnownByAddress || isVacant(there) || isRepeated(command, there);
     }
 
-    /** An operator registered the place, and no disk has taken it. An older copy of the state cannot know that. */
+    /** An operator registered the place, and no disk has taken it. Of an id from before this state, that is not known. */
     private boolean isVacant(final int chunk) {
         return chunks.claim(chunk) == Claim.ANYBODY
                 && isNeverHeard(chunk)

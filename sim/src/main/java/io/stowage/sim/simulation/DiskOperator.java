@@ -1,12 +1,18 @@
 package io.stowage.sim.simulation;
 
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RegisterChunkEncoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.RegistrationWriter;
 import io.stowage.sim.scenario.ScenarioRunner;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import org.agrona.ExpandableArrayBuffer;
 
-/** The operator of a {@link DiskSimulation}, and its one extent manager: both speak in lines of a scenario, straight to the server. */
+/** The operator of a {@link DiskSimulation}, and its one extent manager: both speak straight to the server. */
 final class DiskOperator {
     static final int EM = 1;
     static final long SESSION_TIMEOUT_MS = 2_000;
@@ -60,7 +66,18 @@ final class DiskOperator {
 
     /** Makes an address known before a disk is there, or lets a removed one come back. */
     void register(final Bay bay) {
-        give("registerChunk", "'ip':'" + bay.ip() + "','port':" + bay.port);
+        final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+        final RegisterChunkEncoder chunk =
+                new RegistrationWriter().chunk(frame, IpAddresses.parse(bay.ip()), bay.port, "");
+        chunk.header()
+                .clusterHigh(server.clusterHigh())
+                .clusterLow(server.clusterLow())
+                .role(Role.OPERATOR);
+        final byte[] reply = server.exchange(frame, MessageHeaderEncoder.ENCODED_LENGTH + chunk.encodedLength())
+                .byteArray();
+        if (!Replied.isOk(reply)) {
+            throw new InvariantBroken("protocol", "registering " + bay + " by hand: " + Replied.result(reply));
+        }
     }
 
     /** Its segments go elsewhere, and nobody stops its daemon. */
@@ -94,6 +111,10 @@ final class DiskOperator {
 
     private boolean give(final String command, final String fields) {
         final String line = "{'command':'" + command + "'," + fields + '}';
-        return lines.runLine(line.replace('\'', '"')).contains("\"result\":\"OK\"");
+        final String reply = lines.runLine(line.replace('\'', '"'));
+        if (reply.contains("MALFORMED")) {
+            throw new InvariantBroken("protocol", line + ": " + reply);
+        }
+        return reply.contains("\"result\":\"OK\"");
     }
 }
