@@ -221,6 +221,11 @@ public final class Engine implements AutoCloseable {
         return tables.cluster.isStarted();
     }
 
+    /** {@return the id from which on new chunks get theirs} */
+    public int nextChunkId() {
+        return tables.cluster.peekChunkId();
+    }
+
     /**
      * By which rules the log is decided now.
      *

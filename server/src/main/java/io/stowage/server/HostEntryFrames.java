@@ -86,7 +86,7 @@ public final class HostEntryFrames {
     }
 
     /**
-     * A cluster that existed before starts with an empty state. Written by a server that stands alone, in the schema that it has.
+     * A cluster that existed before starts with an empty state. Written by a server or member that is alone, in the schema that it has.
      *
      * @param firstNewChunk above all ids that the cluster has ever given.
      * @param ems           extent managers that have to report first.

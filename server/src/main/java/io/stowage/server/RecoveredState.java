@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  * @param clusterId of the directory.
  */
 record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID clusterId) {
-    private static final long EPOCH_2020_MS = 1_577_836_800_000L;
     private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
 
     static RecoveredState open(
@@ -64,7 +63,7 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                 entries.addClusterStart(
                         batch, high, low, ctx.sessions().random().nextLong());
                 if (ctx.startAfresh().length > 0) {
-                    entries.addStartAfresh(batch, firstNewChunk(ctx), ctx.startAfresh());
+                    entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
                 }
             }
             journal.lock().level(engine.level());
@@ -72,19 +71,26 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                 journal.lock().level(RulesLevel.NEWEST);
                 entries.addRaiseLevel(batch, RulesLevel.NEWEST);
             }
-            if (journal.lock().isCopy()
-                    && engine.isStarted()
-                    && journal.lock().mark().level() >= RulesLevel.V0_3) {
+            final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
+            final boolean canRaiseIds = ctx.upgradePolicy() == UpgradePolicy.AUTO || engine.level() >= RulesLevel.V0_3;
+            if (isCopy && canRaiseIds) {
                 LOGGER.info(
                         "{} is a copy: chunks that joined since it was made keep their ids, and new ones begin above them",
                         ctx.directory());
-                entries.addRaiseChunkIds(batch, firstNewChunk(ctx));
+                entries.addRaiseChunkIds(batch, firstNewChunk(ctx, engine));
+            } else if (isCopy) {
+                LOGGER.warn(
+                        "{} is a copy, and upgrade.level = hold keeps rules that cannot allow for that: if chunks joined since it"
+                                + " was made, they may get each other's ids; remove the setting before they start",
+                        ctx.directory());
             }
             engine.levelHeldBy(ctx.upgradePolicy() == UpgradePolicy.HOLD ? Long.MIN_VALUE : 0);
             entries.addAllSessionsClosed(batch);
             log.process(batch, ReplySink.NONE, ctx.nanoClock().nanoTime());
             journal.lock().cluster(high, low);
-            journal.lock().sign();
+            if (!isCopy || canRaiseIds) {
+                journal.lock().sign();
+            }
             if (changed > 0) {
                 new SnapshotStore(ctx.directory()).changeLimits(changed);
             }
@@ -182,9 +188,15 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
         }
     }
 
-    /** Above every id that was ever given: seconds since 2020, which no count of chunks reaches, and no second start repeats. */
-    private static long firstNewChunk(final StandaloneServer.Context ctx) {
-        return TimeUnit.MILLISECONDS.toSeconds(ctx.epochClock().time() - EPOCH_2020_MS) & Integer.MAX_VALUE;
+    private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {
+        return NewChunkIds.first(engine, ctx.epochClock().time(), ctx.sessions().random());
+    }
+
+    /** Rules that are held take back only ids below the first new one, so there each start has to begin above the one before. */
+    private static long firstChunkAfresh(final StandaloneServer.Context ctx, final Engine engine) {
+        return ctx.upgradePolicy() == UpgradePolicy.HOLD
+                ? NewChunkIds.byClock(ctx.epochClock().time())
+                : firstNewChunk(ctx, engine);
     }
 
     private static void requireEmptyForStartAfresh(final StandaloneServer.Context ctx, final Engine engine) {

@@ -7,10 +7,12 @@ import io.stowage.client.blocking.BlockingOperator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class CopiedDirectoryTest {
     private static final int FAR_ABOVE = 1_000_000;
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
     @TempDir
@@ -39,9 +42,74 @@ class CopiedDirectoryTest {
         assertThat(registerAt(copy, 0, 4)).as("the copy is an original now").isEqualTo(afterwards + 1);
     }
 
+    @Test
+    void shouldNoticeACopyThatIsWrittenIntoTheFilesThatAreThere() throws IOException {
+        final Path directory = scratch.resolve("server");
+        final Path copy = scratch.resolve("copy");
+        registerAt(directory, 0, 1);
+        copy(directory, copy);
+        assertThat(registerAt(directory, 0, 2)).isEqualTo(2);
+
+        restoreInPlace(copy, directory);
+
+        assertThat(registerAt(directory, 0, 3)).isGreaterThan(FAR_ABOVE);
+    }
+
+    @Test
+    void shouldBeToldOfACopyByTheStampsRemoval() throws IOException {
+        registerAt(scratch, 0, 1);
+
+        Files.delete(scratch.resolve("journal.stamp"));
+
+        assertThat(registerAt(scratch, 0, 2)).isGreaterThan(FAR_ABOVE);
+    }
+
+    @Test
+    void shouldRaiseTheIdsOfEachCopyWhateverTheClockSays() throws IOException {
+        final long timeMs = System.currentTimeMillis();
+        final Path original = scratch.resolve("original");
+        registerAt(original, 0, 1);
+        final List<Integer> ids = new ArrayList<>();
+        for (final String name : List.of("first", "second")) {
+            copy(original, scratch.resolve(name));
+            ids.add(registerAt(TestServers.context(scratch.resolve(name)).epochClock(() -> timeMs), 0, 2));
+        }
+        copy(scratch.resolve("first"), scratch.resolve("third"));
+
+        final int setBack =
+                registerAt(TestServers.context(scratch.resolve("third")).epochClock(() -> timeMs - DAY_MS), 0, 3);
+
+        assertThat(ids).as("of one copy, restored twice in a second").doesNotHaveDuplicates();
+        assertThat(setBack).isGreaterThan(ids.getFirst() + 1);
+    }
+
+    @Test
+    void shouldRaiseTheIdsOfACopyOnceTheLevelIsNoLongerHeld() throws IOException {
+        final Path directory = scratch.resolve("server");
+        final Path copy = scratch.resolve("copy");
+        registerAt(TestServers.context(directory).upgradePolicy(UpgradePolicy.HOLD), 0, 1);
+        copy(directory, copy);
+        registerAt(TestServers.context(copy).upgradePolicy(UpgradePolicy.HOLD), 0, 1);
+
+        assertThat(registerAt(copy, 0, 2)).isGreaterThan(FAR_ABOVE);
+        assertThat(registerAt(directory, 0, 2)).as("of the original").isEqualTo(2);
+    }
+
+    /** As {@code rsync --inplace --delete} does: files keep their inodes, and those that are the same are not touched. */
+    private static void restoreInPlace(final Path copy, final Path directory) throws IOException {
+        for (final String name : List.of("journal", "snapshots")) {
+            IoUtil.delete(directory.resolve(name).toFile(), false);
+            copy(copy.resolve(name), directory.resolve(name));
+        }
+        Files.write(directory.resolve("journal.mark"), Files.readAllBytes(copy.resolve("journal.mark")));
+    }
+
     private static int registerAt(final Path directory, final int had, final int host) {
-        try (StandaloneServer server =
-                        StandaloneServer.launch(TestServers.context(directory).endpoint("localhost:0"));
+        return registerAt(TestServers.context(directory), had, host);
+    }
+
+    private static int registerAt(final StandaloneServer.Context context, final int had, final int host) {
+        try (StandaloneServer server = StandaloneServer.launch(context);
                 BlockingOperator operator = BlockingOperator.connect(
                         new SessionContext()
                                 .channel("aeron:udp?endpoint=" + Objects.requireNonNull(server.endpoint()))

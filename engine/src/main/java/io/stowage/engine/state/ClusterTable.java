@@ -419,6 +419,11 @@ public final class ClusterTable extends RowTable {
         return !isFromBefore(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
     }
 
+    /** {@return the next chunk id, which is not taken by this} */
+    public int peekChunkId() {
+        return buffer.getInt(row + NEXT_CHUNK_ID);
+    }
+
     /**
      * Takes the next node id.
      *

@@ -36,6 +36,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     private @Nullable UUID clusterId;
     private @Nullable MemberEndpoints members;
     private @Nullable Path firstState;
+    private boolean isFirstStateCopy;
     private int memberId;
     private String node = "";
     private long hashIntervalBytes = HASH_INTERVAL_BYTES_DEFAULT;
@@ -131,6 +132,18 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     /** {@return the directory whose state a new cluster begins with; null for an empty state} */
     public @Nullable Path firstState() {
         return firstState;
+    }
+
+    /** Says that chunks may have joined since the first state was written, so that new ones get ids from far above. */
+    public ClusterMemberContext firstStateIsCopy(final boolean value) {
+        requireNotConcluded();
+        isFirstStateCopy = value;
+        return this;
+    }
+
+    /** {@return whether chunks may have joined since the first state was written} */
+    public boolean isFirstStateCopy() {
+        return isFirstStateCopy;
     }
 
     /**

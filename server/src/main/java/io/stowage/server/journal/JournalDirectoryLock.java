@@ -30,6 +30,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
     private final FileLock lock;
     private final boolean isCopy;
     private volatile MarkFile mark;
+    private boolean isSigned;
     private boolean closed;
 
     private JournalDirectoryLock(
@@ -99,6 +100,9 @@ public final class JournalDirectoryLock implements AutoCloseable {
                     before == null ? 0 : before.clusterLow(),
                     before == null ? MarkFile.NOT_CLOSED : before.closedPosition());
             mark.write(directory, before == null);
+            if (isCopy) {
+                MarkSignature.keepAsCopy(directory);
+            }
             if (before == null) {
                 JournalFiles.forceDirectory(directory);
             }
@@ -123,7 +127,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Whether the directory was copied, or put back from a copy, since a program last owned it. True for a new one too.
+     * Whether the directory was copied, or put back from a copy, since it was last signed. True for a new one too.
      *
      * @return false where it is the one that was written.
      */
@@ -132,17 +136,16 @@ public final class JournalDirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Notes that what a copy takes to be true again is in the log: from now on this directory is no copy.
+     * Makes this directory the original: copies made before now, or before it is closed, are known as such. Of a copy, call it once its ids are raised.
      *
      * @throws JournalException if the mark cannot be written.
      */
     public void sign() {
-        if (isCopy) {
-            try {
-                MarkSignature.write(directory);
-            } catch (final IOException ex) {
-                throw notWritable(directory, ex);
-            }
+        try {
+            MarkSignature.sign(directory);
+            isSigned = true;
+        } catch (final IOException ex) {
+            throw notWritable(directory, ex);
         }
     }
 
@@ -190,6 +193,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
         if (!closed) {
             closed = true;
             try {
+                signAgain();
                 lock.release();
             } catch (final IOException ex) {
                 throw notWritable(directory, ex);
@@ -197,6 +201,17 @@ public final class JournalDirectoryLock implements AutoCloseable {
                 closeQuietly(channel);
                 OWNED_HERE.remove(key);
             }
+        }
+    }
+
+    private void signAgain() {
+        try {
+            if (isSigned) {
+                MarkSignature.sign(directory);
+            }
+        } catch (final IOException ex) {
+            // At worst the next start takes the directory for a copy, which is safe.
+            return;
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Locale;
  * <pre>
  *   DIR/journal.lock                          held while a process owns the directory
  *   DIR/journal.mark                          who owns it, and the format version
+ *   DIR/journal.stamp                         empty; its change time tells the directory from a copy
  *   DIR/journal/run-0000000007/               a Chronicle Queue: what one run wrote, from cycle 7 on
  *   DIR/journal/run-0000000007/19700108F.cq4  cycle 7 (Chronicle names a cycle by a date: its number in days since 1970)
  *   DIR/journal/cut/                          torn tails that were cut off, kept for a post-mortem
@@ -33,6 +34,7 @@ import java.util.Locale;
 final class JournalFiles {
     static final String LOCK_FILE = "journal.lock";
     static final String MARK_FILE = "journal.mark";
+    static final String STAMP_FILE = "journal.stamp";
 
     private static final String JOURNAL_DIRECTORY = "journal";
     private static final String CUT_DIRECTORY = "cut";

@@ -8,42 +8,70 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a directory from its copy: behind the {@link MarkFile}, 8 bytes, stands the number by which the file system knows that file, and a copy has another one. Released versions, which do not
- * know it, leave it as it is.
+ * Tells a directory from its copy. Behind the {@link MarkFile}, in 8 bytes, stands the change time (ctime) of an empty file, the stamp. The kernel alone sets that time, so
+ * no copy brings it along. The stamp is made anew at each start and stop, so an older mark does not fit it even where a restore leaves the stamp alone. Released versions
+ * leave both as they are.
  */
 final class MarkSignature {
+    /** Fits no stamp. */
+    private static final long OF_A_COPY = -1;
+
     /** A file is made a moment before its first mark is written. */
     private static final long MOMENT_MS = 2_000;
 
     private MarkSignature() {}
 
-    /** Whether the mark was written in another file than the one that it stands in now. */
+    /** Whether the mark was written elsewhere, or has replaced a later one. */
     static boolean isOfAnother(final Path directory, final MarkFile mark) throws IOException {
         final Path file = directory.resolve(JournalFiles.MARK_FILE);
+        final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);
         final byte[] bytes = Files.readAllBytes(file);
         if (bytes.length >= MarkFile.LENGTH + Long.BYTES) {
-            return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(MarkFile.LENGTH) != number(file);
+            final long signature =
+                    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(MarkFile.LENGTH);
+            return !Files.exists(stamp) || signature != changed(stamp).to(TimeUnit.NANOSECONDS);
         }
-        // Of a released version: a file that is younger than what it says is a copy. Where a file system does not tell
-        // that age, the time of the last change takes its place.
-        final BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
-        return !times.creationTime().equals(times.lastModifiedTime())
-                && times.creationTime().toMillis() > mark.startTimeMs() + MOMENT_MS;
+        return Files.exists(stamp) || isCopyOfReleased(file, mark);
     }
 
-    static void write(final Path directory) throws IOException {
-        final Path file = directory.resolve(JournalFiles.MARK_FILE);
+    /** Released versions sign nothing: their mark is a copy if the file is younger than what it says, or was given an older time of writing. */
+    private static boolean isCopyOfReleased(final Path file, final MarkFile mark) throws IOException {
+        final BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
+        // Where a file system keeps no birth time, Java gives the time of the last write in its place.
+        final boolean isYounger = !times.creationTime().equals(times.lastModifiedTime())
+                && times.creationTime().toMillis() > mark.startTimeMs() + MOMENT_MS;
+        return isYounger || changed(file).toMillis() > times.lastModifiedTime().toMillis() + MOMENT_MS;
+    }
+
+    /** From now on this directory is the original. */
+    static void sign(final Path directory) throws IOException {
+        final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);
+        Files.deleteIfExists(stamp);
+        Files.createFile(stamp);
+        JournalFiles.forceDirectory(directory);
+        write(directory, changed(stamp).to(TimeUnit.NANOSECONDS));
+    }
+
+    /** It stays a copy until it is signed, whatever is written in between. */
+    static void keepAsCopy(final Path directory) throws IOException {
+        write(directory, OF_A_COPY);
+    }
+
+    private static void write(final Path directory, final long signature) throws IOException {
         final ByteBuffer bytes =
-                ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, number(file));
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(0, signature);
+        try (FileChannel channel =
+                FileChannel.open(directory.resolve(JournalFiles.MARK_FILE), StandardOpenOption.WRITE)) {
             channel.write(bytes, MarkFile.LENGTH);
             channel.force(true);
         }
     }
 
-    private static long number(final Path file) throws IOException {
-        return ((Number) Files.getAttribute(file, "unix:ino")).longValue();
+    private static FileTime changed(final Path file) throws IOException {
+        return (FileTime) Files.getAttribute(file, "unix:ctime");
     }
 }

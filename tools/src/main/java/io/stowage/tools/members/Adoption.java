@@ -166,7 +166,9 @@ final class Adoption {
                 }
                 writeServer(prepared, result.lines().findFirst().orElseThrow(), limits);
             } else {
-                result = startMembers(work, prepared, server, limits, members);
+                // Nobody knows whether the folder of a member was the newest one.
+                final boolean isCopy = lock == null || lock.isCopy() || DirectoryOwner.hasClusterState(from);
+                result = startMembers(work, prepared, server, limits, members, isCopy);
             }
             if (isOwned) {
                 DirectoryOwner.giveAway(from, "to " + to);
@@ -186,7 +188,7 @@ final class Adoption {
         for (final String name : OF_MEMBERS) {
             copy(from.resolve(name), merged.resolve(name));
         }
-        FirstMember.saveState(merged, settings, UUID.fromString(clusterId), null);
+        FirstMember.saveState(merged, settings, UUID.fromString(clusterId), null, false);
         return merged;
     }
 
@@ -195,13 +197,14 @@ final class Adoption {
             final Path prepared,
             final Path server,
             final Limits limits,
-            final MemberEndpoints endpoints)
+            final MemberEndpoints endpoints,
+            final boolean isCopy)
             throws IOException {
         final String result = result(server, limits);
         final List<String> lines = result.lines().toList();
         final UUID clusterId = UUID.fromString(lines.getFirst());
         final Path first = OwnerOnly.createFolder(work.resolve("first"));
-        FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server);
+        FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
         requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
         for (final Path directory : MemberFiles.write(prepared, endpoints, clusterId, kept(limits), secrets())) {
             for (final String name : OF_MEMBERS) {

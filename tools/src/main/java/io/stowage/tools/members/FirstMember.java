@@ -41,9 +41,14 @@ final class FirstMember {
      * @param settings  of the members to come.
      * @param clusterId of the cluster.
      * @param first     directory of the server whose state it begins with; null: it has one.
+     * @param isCopy    whether chunks may have joined since that state was written.
      */
     static void saveState(
-            final Path directory, final Settings settings, final UUID clusterId, final @Nullable Path first) {
+            final Path directory,
+            final Settings settings,
+            final UUID clusterId,
+            final @Nullable Path first,
+            final boolean isCopy) {
         final Map<Key, @Nullable String> own = new EnumMap<>(Key.class);
         own.put(Key.SERVER_CLUSTER_ID, clusterId.toString());
         own.put(Key.CLUSTER_MEMBERS, NUMBER + "=localhost:" + freePorts());
@@ -54,7 +59,8 @@ final class FirstMember {
         own.put(Key.SERVER_DATAGRAM_PORT, "none");
         own.put(Key.MEDIA_AERON_DIRECTORY, "");
         final ClusterMemberContext context = ServerSettings.memberContext(settings.with(own), directory, NUMBER)
-                .firstState(first);
+                .firstState(first)
+                .firstStateIsCopy(isCopy);
         try (ClusterMember member = ClusterMember.launch(context)) {
             await(member, member::isLeader);
             await(member, member::takeSnapshot);

@@ -68,7 +68,7 @@ class AdoptIT {
 
     @Test
     @Timeout(300)
-    void shouldMakeAServerOfABackupThatIsYoungerThanTheFirstSnapshot() {
+    void shouldRestoreABackupThatIsYoungerThanTheFirstSnapshotAndGiveNoIdAgain() {
         final Path members = scratch.resolve("members");
         final Path member = members.resolve("member-0");
         final Path backup = scratch.resolve("backup");
@@ -97,7 +97,34 @@ class AdoptIT {
             server.await("serving cluster ");
             assertThat(ServerProcess.run(Program.present(), "chunk", "list", "--dir", restored.toString()))
                     .contains("127.0.0.41");
+            requireIdsRaised(restored);
         }
+
+        final Path again = scratch.resolve("again");
+        ServerProcess.run(
+                Program.present(),
+                "cluster",
+                "adopt",
+                "--from",
+                backup.toString(),
+                "--dir",
+                again.toString(),
+                "--config",
+                member.resolve("stowage.conf").toString(),
+                "--members",
+                endpoints(1));
+        try (ServerProcess server =
+                run("serve", "--dir", again.resolve("member-0").toString())) {
+            server.await("member 0 of cluster ");
+            requireIdsRaised(again.resolve("member-0"));
+        }
+    }
+
+    /** Id 2 may have been given since the backup. */
+    private static void requireIdsRaised(final Path directory) {
+        assertThat(ServerProcess.run(
+                        Program.present(), "chunk", "register", "127.0.0.42:9000", "--dir", directory.toString()))
+                .containsPattern("chunk \\d{9,} is registered");
     }
 
     /** Killed under load. */

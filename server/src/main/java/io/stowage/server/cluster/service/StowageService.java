@@ -25,7 +25,9 @@ import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.server.HostEntryFrames;
 import io.stowage.server.LoopMeter;
 import io.stowage.server.MachineSetup;
+import io.stowage.server.NewChunkIds;
 import io.stowage.server.ServerException;
+import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;
@@ -140,6 +142,9 @@ public final class StowageService implements ClusteredService {
             if (isFirstState) {
                 // Of the server before: numbers of the cluster's own sessions must not be taken for them.
                 apply(engine.timestampMs(), hostFrames.sessionClosed(HostEntryFrames.ALL_SESSIONS));
+                if (ctx.isFirstStateCopy()) {
+                    raiseChunkIds();
+                }
             }
             figures.firstLogPosition(started.logPosition());
             figures.applied(engine.position(), engine.commands());
@@ -433,6 +438,21 @@ public final class StowageService implements ClusteredService {
         }
         if (replies().isLeading()) {
             replies().accept(session, screen.correlationId(), engine.position());
+        }
+    }
+
+    /** Not from the log: this member is alone, and all others begin with the snapshot that it takes next. */
+    private void raiseChunkIds() {
+        if (ctx.upgradePolicy() == UpgradePolicy.AUTO && engine.level() < RulesLevel.NEWEST) {
+            journal.level(RulesLevel.NEWEST);
+            apply(
+                    engine.timestampMs(),
+                    hostFrames.raiseLevel(RulesLevel.NEWEST, RulesLevel.release(RulesLevel.NEWEST)));
+        }
+        if (engine.level() >= RulesLevel.V0_3) {
+            final long first = NewChunkIds.first(
+                    engine, ctx.journal().epochClock().time(), ctx.sessions().random());
+            apply(engine.timestampMs(), hostFrames.raiseChunkIds(first));
         }
     }
 
