@@ -50,6 +50,9 @@ public final class ChunkClient implements Agent, AutoCloseable {
         protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
         if (known != null) {
             protocol.register();
+            if (known.port() != registration.port() || !known.ip().equals(registration.ip())) {
+                protocol.insistOnId();
+            }
         }
     }
 
@@ -85,7 +88,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
     private static ChunkClient open(final Context context, final @Nullable Deadline deadline) {
         final ChunkRegistration registration = context.registration();
         final SessionContext session = context.session.role(Role.CHUNK);
-        final ChunkIdentity known = context.known(registration);
+        final ChunkIdentity known = context.known();
         if (known != null) {
             session.senderId(known.chunk()).clusterId(known.clusterId());
         }
@@ -296,7 +299,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
 
         /**
          * Where the chunk's data is. The client keeps the chunk's id and cluster there, in the file {@link ChunkIdentity#FILE}, and tells them at the next start: the
-         * chunk keeps its id, and no other cluster takes the disk for an empty one.
+         * chunk keeps its id, also at another address, and no other cluster takes the disk for an empty one.
          *
          * @param ofData is there; not told: nothing is kept.
          * @return this.
@@ -339,23 +342,15 @@ public final class ChunkClient implements Agent, AutoCloseable {
             return this;
         }
 
-        private @Nullable ChunkIdentity known(final ChunkRegistration told) {
+        private @Nullable ChunkIdentity known() {
             if (directory == null) {
                 return identity;
             }
-            final ChunkIdentity found;
             try {
-                found = ChunkIdentity.read(directory);
+                return ChunkIdentity.read(directory);
             } catch (final IOException e) {
                 throw new StowageException("whose disk is at " + directory + " cannot be read (" + e + "); see to it");
             }
-            if (found != null && (found.port() != told.port() || !found.ip().equals(told.ip()))) {
-                throw new StowageException(
-                        directory + " has the data of chunk " + found.chunk() + " at " + found.ip() + ':'
-                                + found.port() + ", not " + told.ip() + ':' + told.port()
-                                + "; start it with that address, or with an empty directory");
-            }
-            return found;
         }
 
         private ChunkRegistration registration() {

@@ -151,8 +151,11 @@ public final class ResultText {
             case ALREADY_STARTED -> "the cluster was started before and keeps its UUID; use another directory";
             case CHUNK_REMOVED -> "the chunk was removed; register it again";
             case CHUNK_ELSEWHERE ->
-                "chunk " + found
-                        + " speaks from another address: a disk was copied, or moved a moment ago; let one of them go on";
+                expected != 0
+                        ? "the server takes chunk " + found + " at its new address for chunk " + expected
+                                + "; remove that one, and go back to the old address or raise the rules to level 3"
+                        : "chunk " + found
+                                + " speaks from another address: a disk was copied, or moved a moment ago; let one of them go on";
             case NOT_DISCONNECTED ->
                 "only a chunk that is silent can be declared lost; stop it, or wait until it is silent";
             case SESSION_SUPERSEDED ->

@@ -50,6 +50,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.PoolCommands;
+import io.stowage.engine.topology.Renumbering;
 import io.stowage.engine.topology.Topology;
 
 /**
@@ -96,8 +97,8 @@ final class CommandDispatcher {
     CommandDispatcher(final Tables tables, final Replies replies) {
         this.tables = tables;
         this.replies = replies;
-        final Topology topology =
-                new Topology(tables.cluster, tables.domains, tables.nodes, tables.candidates, replies);
+        final Topology topology = new Topology(
+                tables.cluster, tables.domains, tables.nodes, tables.nodeHealth, tables.candidates, replies);
         accounting = new SpaceAccounting(tables.chunkSpace, tables.cluster, tables.limits, tables.candidates);
         reservations = new Reservations(tables.ems, tables.reservations, accounting);
         final Settlement settlement = new Settlement(tables.chunkSpace, accounting);
@@ -129,7 +130,9 @@ final class CommandDispatcher {
                 tables.cluster, tables.config, tables.chunks, tables.limits, tables.candidates, replies);
         capabilities = new Capabilities(tables.cluster, tables.config, tables.chunks, tables.ems, replies);
         memberList = new MemberListCommand(tables.members, replies);
-        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, tables.nodeHealth, replies);
+        final Renumbering renumbering =
+                new Renumbering(tables.cluster, tables.config, tables.nodes, tables.chunks, topology);
+        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, replies);
         poolCommands = new PoolCommands(tables.cluster, tables.pools, replies);
         isolationCommands = new IsolationCommands(tables.chunks, tables.nodes, chunkStates, replies);
         final ChunkPlaces places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, isolationCommands);

@@ -45,9 +45,19 @@ class EngineFixture extends LoggedEngine {
     }
 
     ResultCode registerNode(final String ip, final String name, final String zone, final String rack) {
+        return registerNode(ip, name, zone, rack, Role.OPERATOR, 0);
+    }
+
+    ResultCode registerNode(
+            final String ip,
+            final String name,
+            final String zone,
+            final String rack,
+            final Role role,
+            final int sender) {
         return send(buffer -> {
             final RegisterNodeEncoder encoder = registration.node(buffer, IpAddresses.parse(ip), name, zone, rack, "");
-            header(encoder.header(), Role.OPERATOR, 0, 0);
+            header(encoder.header(), role, sender, 0);
             return encoder.encodedLength();
         });
     }

@@ -43,9 +43,11 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
 
     ChunkDaemon(final SessionContext session, final Path directory, final String ip, final int port) {
         this.directory = directory;
+        // Under a name that stays, the node is known again at another address.
+        final String node = System.getProperty("node", "node-" + ip);
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(session)
-                .registration(new ChunkRegistration("node-" + ip, ip, "zone-1", "rack-1", "", port, "", 0, 0))
+                .registration(new ChunkRegistration(node, ip, "zone-1", "rack-1", "", port, "", 0, 0))
                 .directory(directory)
                 .probe(this::measure)
                 .listener(this));

@@ -40,6 +40,7 @@ class ExamplesTest {
     private Path directory;
 
     private final List<Process> processes = new ArrayList<>();
+    private final List<String> properties = new ArrayList<>();
     private Secrets secrets = Secrets.NONE;
     private @Nullable StandaloneServer server;
 
@@ -131,6 +132,38 @@ class ExamplesTest {
     }
 
     @Test
+    void shouldKeepChunkAndNodeOfADaemonAtAnotherAddress() throws IOException, InterruptedException {
+        launchServer(Secrets.NONE);
+        final String data = Files.createDirectory(directory.resolve("chunk")).toString();
+        properties.add("-Dnode=store1");
+        try (BlockingOperator operator = operator()) {
+            assertThat(operator.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 2_000)
+                            .isOk())
+                    .isTrue();
+            for (final String ip : List.of("10.0.0.1", "10.0.9.1")) {
+                final Process daemon = start(
+                        "daemon-1",
+                        ChunkDaemon.class,
+                        "datagram:localhost:" + server().datagramPort(),
+                        data,
+                        ip,
+                        "9000");
+                await(
+                        "it is healthy at " + ip,
+                        () -> operator.chunks().stream()
+                                .anyMatch(chunk -> chunk.ip().equals(ip) && chunk.health() == Health.HEALTHY));
+                daemon.destroy();
+                daemon.waitFor();
+            }
+
+            assertThat(operator.chunks()).extracting(chunk -> chunk.chunk()).containsExactly(1);
+            assertThat(operator.nodes())
+                    .extracting(node -> node.node() + " " + node.name())
+                    .containsExactly("1 store1");
+        }
+    }
+
+    @Test
     void shouldSayInOneLineWhatIsWrong() throws IOException, InterruptedException {
         launchServer(Secrets.generate(new SecureRandom()));
         final String ofAnother = writeSecret(Role.EXTENT_MANAGER);
@@ -205,6 +238,7 @@ class ExamplesTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName()));
+        command.addAll(1, properties);
         command.addAll(List.of(args));
         final Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -2,8 +2,9 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -69,18 +70,18 @@ class AgentCommandTest {
     }
 
     @Test
-    void shouldRefuseAnotherAddressThanItIsKnownBy() {
+    void shouldRefuseAnotherAddressWhileADiskDoesNotCarryItsId() throws IOException {
         try (TestServer server = TestServer.launch(directory)) {
-            assertThat(server.clusterId()).isNotEmpty();
-            // given
-            final String[] agent = {"agent", "--dir", directory.toString(), "--seconds", "0.1", "--chunks", "1"};
-            assertThat(Cli.run(with(agent, "--data-ip", "10.9.8.7")).status()).isZero();
+            // given what an agent before 0.3 left
+            Files.writeString(
+                    directory.resolve("agent.json"), """
+                    {"dataIp":"127.0.0.7","chunks":[{"port":10201,"directory":"%s","capacityBytes":1048576}]}\
+                    """.formatted(Files.createDirectory(directory.resolve("disk"))));
 
             // then
-            assertThat(Cli.run(with(agent, "--data-ip", "10.9.8.6")).complaint(ExitCode.FAILED))
-                    .isEqualTo(
-                            "stowage: this node is registered as 10.9.8.7, not 10.9.8.6; its address is its identity:"
-                                    + " use another --dir for another node");
+            assertThat(server.run("agent", "--seconds", "0.1", "--chunks", "1", "--data-ip", "127.0.0.6")
+                            .complaint(ExitCode.FAILED))
+                    .contains("does not say yet which chunk it is; start the agent once with --data-ip 127.0.0.7");
         }
     }
 
@@ -113,11 +114,5 @@ class AgentCommandTest {
             }
             assertThat(System.nanoTime() - deadlineNs).as(chunks.toString()).isNegative();
         }
-    }
-
-    private static String[] with(final String[] args, final String... more) {
-        final String[] all = Arrays.copyOf(args, args.length + more.length);
-        System.arraycopy(more, 0, all, args.length, more.length);
-        return all;
     }
 }

@@ -3,6 +3,7 @@ package io.stowage.tools;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.UpgradePolicy;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +21,13 @@ final class TestServer implements AutoCloseable {
 
     /** On a free UDP port of loopback, with generous time-outs. */
     static TestServer launch(final Path directory) {
+        return launch(directory, UpgradePolicy.AUTO);
+    }
+
+    static TestServer launch(final Path directory, final UpgradePolicy policy) {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
+                .upgradePolicy(policy)
                 .limits(Limits.small())
                 .idleStrategy(IdleStrategyKind.BACKOFF)
                 .endpoint("localhost:0");

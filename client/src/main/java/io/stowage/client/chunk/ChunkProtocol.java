@@ -57,6 +57,7 @@ public final class ChunkProtocol {
     private long dueNs;
     private boolean wantsPeers;
     private boolean isToRegister;
+    private boolean insistsOnId;
     private boolean isAccepted;
     private boolean capabilitiesKnown;
     private long enabledCapabilities;
@@ -103,6 +104,11 @@ public final class ChunkProtocol {
     /** Registers in the next session though it has an id, which it tells: what it is registered with may have changed since. */
     public void register() {
         isToRegister = true;
+    }
+
+    /** The chunk's address has changed: it stops rather than take another id from a server that knows chunks by their address alone. */
+    public void insistOnId() {
+        insistsOnId = true;
     }
 
     /** The session was lost or closed. */
@@ -331,6 +337,14 @@ public final class ChunkProtocol {
             return;
         }
         awaitedCorrelationId = 0;
+        if (insistsOnId && (int) reply.chunk() != chunk()) {
+            final long own = Integer.toUnsignedLong(chunk());
+            refusal = new Refusal(ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, reply.chunk(), own, true);
+            state = ChunkState.STOPPED;
+            listener.onStopped(ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, reply.chunk(), own);
+            return;
+        }
+        insistsOnId = false;
         final long enabled = reply.enabledCapabilities();
         identity.sender((int) reply.chunk());
         state = ChunkState.REOPEN;

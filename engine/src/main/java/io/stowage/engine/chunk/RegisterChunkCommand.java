@@ -141,7 +141,9 @@ public final class RegisterChunkCommand {
                 }
                 if (known != there) {
                     displace(there);
+                    final int left = chunks.node(known);
                     places.move(command, known, newNode, port);
+                    topology.removeIfEmpty(left);
                     topology.changed(command);
                 }
                 grow(known, rawCapacityBytes - chunks.rawCapacityBytes(known));

@@ -96,6 +96,14 @@ public final class NodeTable extends RowTable {
         give(row);
     }
 
+    /** Gives a node another data IP. */
+    public void ip(final int row, final long high, final long low) {
+        byIp.remove(ipHash(ipHigh(row), ipLow(row)), row);
+        buffer.putLong(offset(row) + IP_HIGH, high);
+        buffer.putLong(offset(row) + IP_LOW, low);
+        byIp.add(ipHash(high, low), row);
+    }
+
     /** Rebuilds what is derived from the rows. */
     public void rebuildIndex() {
         byId.clear();

@@ -12,7 +12,6 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
-import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
@@ -23,7 +22,7 @@ public final class NodeCommands {
     private final ClusterTable cluster;
     private final Topology topology;
     private final NodeTable nodes;
-    private final NodeHealthTable paths;
+    private final Renumbering renumbering;
     private final Replies replies;
     private final PlaceNames names = new PlaceNames();
     private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
@@ -38,19 +37,19 @@ public final class NodeCommands {
      * @param cluster  with versions and the licence.
      * @param topology to place nodes in.
      * @param nodes    machines.
-     * @param paths    with what nodes say of each other.
+     * @param renumbering for nodes that have got another address.
      * @param replies  to answer with.
      */
     public NodeCommands(
             final ClusterTable cluster,
             final Topology topology,
             final NodeTable nodes,
-            final NodeHealthTable paths,
+            final Renumbering renumbering,
             final Replies replies) {
         this.cluster = cluster;
         this.topology = topology;
         this.nodes = nodes;
-        this.paths = paths;
+        this.renumbering = renumbering;
         this.replies = replies;
     }
 
@@ -76,6 +75,15 @@ public final class NodeCommands {
         names.read(PlaceNames.NODE, command.buffer(), name, isTrimmed());
         if ((ipHigh | ipLow) == 0 || (cluster.level() >= RulesLevel.V0_2 && !IpAddresses.isHost(ipHigh, ipLow))) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_ADDRESS, 0, 0);
+            return;
+        }
+        if (!renumbering.follow(command, names, ipHigh, ipLow)) {
+            replies.send(
+                    command,
+                    ResultCode.CONFLICT,
+                    Reason.CHUNK_ELSEWHERE,
+                    0,
+                    command.header().sender());
             return;
         }
         final int known = nodes.findByIp(ipHigh, ipLow);
@@ -226,10 +234,7 @@ public final class NodeCommands {
      * @param node    row.
      */
     public void remove(final CommandContext command, final int node) {
-        topology.displace(node);
-        paths.forget(node);
-        nodes.remove(node);
-        cluster.raiseNodeMapVersion();
+        topology.remove(node);
         topology.changed(command);
     }
 

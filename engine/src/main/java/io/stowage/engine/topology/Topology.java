@@ -9,6 +9,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.Names;
+import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
@@ -21,6 +22,7 @@ public final class Topology {
     private final ClusterTable cluster;
     private final DomainTable domains;
     private final NodeTable nodes;
+    private final NodeHealthTable paths;
     private final CandidateIndex candidates;
     private final Replies replies;
     private final TopologyChangedEncoder topologyChanged = new TopologyChangedEncoder();
@@ -37,11 +39,13 @@ public final class Topology {
             final ClusterTable cluster,
             final DomainTable domains,
             final NodeTable nodes,
+            final NodeHealthTable paths,
             final CandidateIndex candidates,
             final Replies replies) {
         this.cluster = cluster;
         this.domains = domains;
         this.nodes = nodes;
+        this.paths = paths;
         this.candidates = candidates;
         this.replies = replies;
     }
@@ -66,6 +70,20 @@ public final class Topology {
         place(node, names);
         cluster.raiseNodeMapVersion();
         return node;
+    }
+
+    /** A chunk was found on another node: the one that it has left goes with its last chunk. */
+    public void removeIfEmpty(final int node) {
+        if (nodes.chunks(node) == 0) {
+            remove(node);
+        }
+    }
+
+    void remove(final int node) {
+        displace(node);
+        paths.forget(node);
+        nodes.remove(node);
+        cluster.raiseNodeMapVersion();
     }
 
     /** A place names at most three domains that are not known yet. */

@@ -30,7 +30,7 @@ public final class AgentOptions {
     @Option(
             names = "--data-ip",
             paramLabel = "IP",
-            description = "Data IP of this node. Default: that of the default route.")
+            description = "Data IP of this node. Default: the one it had, at first that of the default route.")
     private @Nullable String dataIp;
 
     @Option(names = "--node-name", paramLabel = "NAME", description = "Name of this node. Default: the host name.")

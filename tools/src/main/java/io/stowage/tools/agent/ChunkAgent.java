@@ -298,6 +298,9 @@ final class ChunkAgent implements AutoCloseable {
         final boolean isMarked = identity != null
                 && identity.clusterId().equals(open.clusterId())
                 && identity.chunk() == open.chunk()
+                && identity.port() == site.port()
+                && identity.ip().equals(plan.state().dataIp())
+                && !site.mountPoint().isEmpty()
                 && site.chunk() == open.chunk();
         if (isMarked) {
             return;
@@ -343,6 +346,14 @@ final class ChunkAgent implements AutoCloseable {
             health = seen;
             adminState = wanted;
             isolation = isolatedAs;
+        }
+
+        @Override
+        public void onTopology(final long topologyVersion, final long nodeMapVersion) {
+            if (paths != null) {
+                // A peer may have another address: at its old one it would seem out of reach.
+                paths.findNow();
+            }
         }
 
         @Override

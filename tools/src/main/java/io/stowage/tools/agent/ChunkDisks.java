@@ -108,7 +108,9 @@ final class ChunkDisks {
     }
 
     private Look marked(final ChunkSite site, final ChunkIdentity found) {
-        return found.port() == site.port() && found.ip().equals(dataIp)
+        // The address on a disk is where it was last; it counts only until the site has its id.
+        return found.chunk() == site.chunk()
+                        || (found.port() == site.port() && found.ip().equals(dataIp))
                 ? new Look(Place.ITS_OWN, found, "")
                 : new Look(
                         Place.MISSING,

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * A chunk of this node: its identity, and where its data would lie.
  *
- * @param port          its identity on the node.
+ * @param port          at which it is reached.
  * @param directory     on the disk that it offers.
  * @param capacityBytes that it promised last; 0: nothing yet.
  * @param chunk         its id, once that is written on the disk; 0: it is not.
@@ -15,7 +15,7 @@ public record ChunkSite(int port, Path directory, long capacityBytes, int chunk,
     /**
      * A chunk on whose disk nothing is written yet.
      *
-     * @param port          its identity on the node.
+     * @param port          at which it is reached.
      * @param directory     on the disk that it offers.
      * @param capacityBytes that it promised last; 0: nothing yet.
      */

@@ -30,13 +30,10 @@ final class NodePlan {
         final Settings settings = options.over(base);
         final AgentState before = AgentState.load(dataDirectory);
         final String told = settings.string(Key.AGENT_DATA_IP);
-        if (!told.isEmpty() && !before.dataIp().isEmpty() && !told.equals(before.dataIp())) {
-            throw new ToolException("this node is registered as " + before.dataIp() + ", not " + told
-                    + "; its address is its identity: use another --dir for another node");
-        }
-        final String ip = !before.dataIp().isEmpty() ? before.dataIp() : told.isEmpty() ? DataAddress.find() : told;
+        // Never another address by itself: early in a boot the default route may be that of another network.
+        final String ip = !told.isEmpty() ? told : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
         if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
-            // It would be this node's identity for good.
+            // It would be kept from now on.
             throw new ToolException(
                     "this machine has no address yet under which others reach it; start the agent once its network"
                             + " is up, or tell the address with --data-ip");
@@ -47,7 +44,7 @@ final class NodePlan {
         final List<Path> named = options.directories(settings);
         final List<ChunkSite> sites;
         if (!named.isEmpty()) {
-            sites = planner.named(named, known, firstPort);
+            sites = planner.named(named, before.dataIp().isEmpty() ? known : before, firstPort);
         } else {
             final int wanted = settings.count(Key.AGENT_CHUNKS);
             if (options.isCountTold() && wanted < before.sites().size()) {
@@ -57,12 +54,26 @@ final class NodePlan {
             }
             sites = planner.extend(known, wanted, firstPort);
         }
+        if (!before.dataIp().isEmpty() && !ip.equals(before.dataIp())) {
+            requireIds(sites, before.dataIp(), new ChunkDisks(probe, ip));
+        }
         // Raised at each start, also by an agent whose clock was set back since.
         final long incarnation = Math.max(before.incarnation() + 1, System.currentTimeMillis());
         final NodePlan plan =
                 new NodePlan(settings, new AgentState(ip, known.sites(), incarnation, known.formerPorts()).with(sites));
         plan.state.save(dataDirectory);
         return plan;
+    }
+
+    /** A chunk of a version before 0.3 is known by its address alone: at another one it would be a new chunk, and its data nobody's. */
+    private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
+        for (final ChunkSite site : sites) {
+            if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {
+                throw new ToolException("this node is registered as " + formerIp + ", and " + site.directory()
+                        + " does not say yet which chunk it is; start the agent once with --data-ip " + formerIp
+                        + ", which the machine need not have any more, and then with the new address");
+            }
+        }
     }
 
     AgentState state() {

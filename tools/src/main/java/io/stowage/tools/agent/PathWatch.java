@@ -111,7 +111,7 @@ final class PathWatch implements AutoCloseable {
         return work;
     }
 
-    /** Another chunk speaks for the node: the server is to know it. */
+    /** Asks for peers at once: another chunk speaks for the node, or the topology has changed. */
     void findNow() {
         findAtNs = System.nanoTime();
     }

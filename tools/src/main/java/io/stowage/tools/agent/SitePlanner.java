@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +44,15 @@ final class SitePlanner {
     private record Candidate(String identity, Path folder, long availableBytes) {}
 
     /**
-     * Sites in directories that a person named, one each. A disk that carries the identity of a chunk of this node is that chunk's, wherever it is now; else a directory
-     * that is known keeps its port and its promise, whether its disk is there or not.
+     * Sites in directories that a person named, one each. A disk that carries the identity of a chunk is that chunk's, wherever it is now, and gets a new port
+     * if it comes from another node; else a directory that is known keeps its port and its promise, whether its disk is there or not.
      */
     List<ChunkSite> named(final List<Path> directories, final AgentState before, final int firstPort) {
         final List<Path> paths = directories.stream()
                 .map(directory -> directory.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
-        final Map<Path, ChunkSite> marked = marked(paths, before);
+        final Map<Path, ChunkSite> marked = marked(paths, before, firstPort);
         final Set<Integer> here = marked.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
         final Set<Integer> taken = before.takenPorts();
         taken.addAll(here);
@@ -70,27 +71,62 @@ final class SitePlanner {
         return sites;
     }
 
-    /** The chunks of this node whose disks are at these paths, by what is written on them. */
-    private Map<Path, ChunkSite> marked(final List<Path> paths, final AgentState before) {
-        final ChunkDisks disks = new ChunkDisks(probe, before.dataIp());
-        final Map<Integer, Path> places = new HashMap<>();
+    /** The chunks whose disks are at these paths, by what is written on them. */
+    private Map<Path, ChunkSite> marked(final List<Path> paths, final AgentState before, final int firstPort) {
+        final Map<Path, ChunkIdentity> identities = identities(paths, before);
         final Map<Path, ChunkSite> marked = new HashMap<>();
+        final Set<Integer> ports = new HashSet<>();
+        identities.forEach((path, identity) -> {
+            final ChunkSite own = own(before, identity, path);
+            if (own != null && ports.add(own.port())) {
+                marked.put(path, own);
+            }
+        });
+        ports.addAll(before.takenPorts());
+        identities.forEach((path, identity) -> {
+            if (!marked.containsKey(path)) {
+                final int port = nextPort(ports, firstPort, 0);
+                ports.add(port);
+                marked.put(path, new ChunkSite(port, path, 0, identity.chunk(), ""));
+            }
+        });
+        return marked;
+    }
+
+    private Map<Path, ChunkIdentity> identities(final List<Path> paths, final AgentState before) {
+        final ChunkDisks disks = new ChunkDisks(probe, before.dataIp());
+        final Map<String, Path> places = new HashMap<>();
+        final Map<Path, ChunkIdentity> identities = new LinkedHashMap<>();
         for (final Path path : paths) {
             final ChunkIdentity identity = disks.identity(path);
-            if (identity != null && identity.ip().equals(before.dataIp())) {
-                final Path other = places.put(identity.port(), path);
+            if (identity != null) {
+                final Path other = places.put(identity.clusterId() + " " + identity.chunk(), path);
                 if (other != null) {
                     throw new ToolException(
                             other + " and " + path + " both say that they are chunk " + identity.chunk()
                                     + ": one is a copy of the other; leave the copy out, or empty it to make a new chunk of it");
                 }
-                marked.put(path, site(before.sites(), identity, path));
-            } else if (identity != null && at(path, before.sites()) == null) {
-                throw new ToolException(path + " is on the disk of chunk " + identity.chunk() + " of node "
-                        + identity.ip() + "; take it back there, or empty it to make a new chunk of it");
+                identities.put(path, identity);
             }
         }
-        return marked;
+        return identities;
+    }
+
+    /** The site that a disk has on this node; null: it comes from another one. */
+    private static @Nullable ChunkSite own(final AgentState before, final ChunkIdentity identity, final Path path) {
+        final ChunkSite there = at(path, before.sites());
+        if (there != null && there.chunk() == identity.chunk()) {
+            return there;
+        }
+        if (!identity.ip().equals(before.dataIp())) {
+            return null;
+        }
+        final long promised = before.sites().stream()
+                .filter(site -> site.port() == identity.port())
+                .mapToLong(ChunkSite::capacityBytes)
+                .findFirst()
+                .orElse(0);
+        return new ChunkSite(identity.port(), path, promised, identity.chunk(), "");
     }
 
     private static @Nullable ChunkSite at(final Path path, final List<ChunkSite> sites) {
@@ -98,14 +134,6 @@ final class SitePlanner {
                 .filter(site -> site.directory().equals(path))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static ChunkSite site(final List<ChunkSite> known, final ChunkIdentity identity, final Path path) {
-        final ChunkSite before = known.stream()
-                .filter(site -> site.port() == identity.port())
-                .findFirst()
-                .orElseGet(() -> new ChunkSite(identity.port(), path, 0));
-        return before.directory().equals(path) ? before : new ChunkSite(identity.port(), path, before.capacityBytes());
     }
 
     private static void create(final Path directory) {

@@ -364,7 +364,7 @@ public enum Key {
             "agent.data-ip",
             Kind.TEXT,
             "",
-            "Data IP of this node, its identity. Empty: the address of the default route, kept from the first start on."),
+            "Data IP of this node. Empty: the address of the default route, kept from the first start on."),
     /** Node name. */
     AGENT_NODE_NAME("agent.node-name", Kind.TEXT, "", "Name of this node for people. Empty: the host name."),
     /** Zone. */
@@ -384,11 +384,7 @@ public enum Key {
             "[]",
             "Directories of the chunks, one each. Empty: folders on this machine's real file systems."),
     /** First port. */
-    AGENT_FIRST_PORT(
-            "agent.first-port",
-            Kind.COUNT,
-            "10201",
-            "Port of the first chunk; the others follow. Their identity on the node."),
+    AGENT_FIRST_PORT("agent.first-port", Kind.COUNT, "10201", "Port of the first chunk; the others follow."),
     /** Keepalive. */
     AGENT_KEEP_ALIVE_INTERVAL(
             "agent.keep-alive-interval",

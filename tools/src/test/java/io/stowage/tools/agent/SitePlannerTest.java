@@ -99,7 +99,8 @@ class SitePlannerTest {
         final List<ChunkSite> sites = planner.named(List.of(a.directory(), b.directory()), node(a, b), 10201);
 
         assertThat(sites)
-                .containsExactly(new ChunkSite(10202, a.directory(), 6), new ChunkSite(10201, b.directory(), 5));
+                .containsExactly(
+                        new ChunkSite(10202, a.directory(), 6, 2, ""), new ChunkSite(10201, b.directory(), 5, 1, ""));
     }
 
     @Test
@@ -135,14 +136,13 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldRefuseTheDiskOfAnotherNode() throws IOException {
-        write(1, "10.0.0.8", 10201, "a");
+    void shouldGiveTheDiskOfAnotherNodeAPortOfItsOwn() throws IOException {
+        // given it is in the place of a dead one, whose port it had there too
+        final ChunkSite dead = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
+        write(9, "10.0.0.8", 10201, "a");
 
-        assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a")), node(), 10201))
-                .isInstanceOf(ToolException.class)
-                .hasMessage(
-                        directory.resolve("a") + " is on the disk of chunk 1 of node 10.0.0.8; take it back there, or"
-                                + " empty it to make a new chunk of it");
+        assertThat(planner.named(List.of(dead.directory()), node(dead), 10201))
+                .containsExactly(new ChunkSite(10202, dead.directory(), 0, 9, ""));
     }
 
     private static AgentState node(final ChunkSite... sites) {
