@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A state of whatever system, as lines of text: into a data directory and out again. */
 class TransferTest {
     private static final List<String> STATE = List.of("""
+            {"command":"setConfig","key":"THIN_BLOCK_BYTES","value":65536}""", """
             {"command":"createPool","name":"fast"}""", """
             {"command":"registerNode","dataIp":"10.0.0.1","name":"n1","zone":"z1","rack":"r1"}""", """
             {"command":"registerNode","dataIp":"10.0.0.2","name":"n2","zone":"z1","rack":"r2"}""", """
@@ -54,5 +55,48 @@ class TransferTest {
                     .contains("line 2");
             assertThat(home).isEmptyDirectory();
         }
+    }
+
+    @Test
+    void shouldKeepAChunkWhosePlaceAnotherHasTakenAndGiveNoIdOfBefore() throws IOException {
+        final Path first = imported("first", """
+                {"command":"registerChunk","chunk":5,"ip":"10.0.0.1","port":10201}
+                {"command":"registerChunk","chunk":6,"ip":"10.0.0.1","port":10201}""");
+
+        final Path second =
+                imported("second", Cli.run("export", first.toString()).text());
+
+        try (TestServer server = TestServer.launch(second)) {
+            assertThat(server.run("chunk", "list", "--json").json().findValuesAsString("chunk"))
+                    .containsExactly("5", "6");
+            assertThat(server.run("chunk", "register", "10.0.0.2:10201", "--json")
+                            .json()
+                            .get("chunk")
+                            .intValue())
+                    .isGreaterThan(1_000_000);
+        }
+    }
+
+    @Test
+    void shouldRefuseToGiveAChunkAnotherIdThanItsLineHas() throws IOException {
+        final Path file = Files.writeString(scratch.resolve("state.jsonl"), """
+                {"command":"registerChunk","chunk":5,"ip":"10.0.0.1","port":10201}""");
+
+        assertThat(Cli.run(
+                                "import",
+                                file.toString(),
+                                "--dir",
+                                scratch.resolve("home").toString(),
+                                "-D",
+                                "upgrade.level=hold")
+                        .complaint(ExitCode.FAILED))
+                .contains("line 1: chunk 5 would become chunk 1");
+    }
+
+    private Path imported(final String name, final String lines) throws IOException {
+        final Path file = Files.writeString(scratch.resolve(name + ".jsonl"), lines);
+        Cli.run("import", file.toString(), "--dir", scratch.resolve(name).toString())
+                .text();
+        return scratch.resolve(name);
     }
 }

@@ -3,11 +3,11 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Created;
 import io.stowage.codecs.wire.IpAddresses;
-import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Candidates;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Text;
 import java.util.List;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +51,7 @@ final class ChunkActions {
     /** Makes a chunk known. */
     @Command(name = "register", description = "Make a chunk known, and its node; the same again changes nothing.")
     static final class Register extends ActionCommand {
-        @Parameters(paramLabel = "IP:PORT", description = "Data IP of its node, and its port there: its identity.")
+        @Parameters(paramLabel = "IP:PORT", description = "Data IP of its node, and its port there.")
         private String address = "";
 
         @Option(names = "--pool", description = "Storage pool. Default: the default pool.")
@@ -67,7 +67,7 @@ final class ChunkActions {
                 names = "--id",
                 paramLabel = "ID",
                 description =
-                        "Id that it had, where the state was started afresh and the chunk itself will not come back.")
+                        "Id that it had, where the state has lost it or has it at another address, and the chunk does not tell it.")
         private int had;
 
         private String ip = "";
@@ -94,11 +94,16 @@ final class ChunkActions {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            final Created created = operator.registerChunk(had, ip, port, pool, Text.bytes(rawCapacity), 0);
-            if (created.outcome().isOk() && had != 0 && created.id() != had) {
-                throw new ToolException(
-                        address + " is registered as chunk " + created.id() + ", not " + had
-                                + ": an id is given again only to a new chunk, after 'serve --afresh', and only if no other has it");
+            final Supplier<Created> registration =
+                    () -> operator.registerChunk(had, ip, port, pool, Text.bytes(rawCapacity), 0);
+            final FormerId former = had == 0 ? null : new FormerId(operator, had, ip, port);
+            final Created created = former == null ? registration.get() : former.register(registration);
+            if (created.outcome().isOk() && former != null && former.displaced() != 0) {
+                terminal()
+                        .error("warning: chunk " + former.displaced()
+                                + " had that address, and holds nothing; start its"
+                                + " daemon again as chunk " + had + " (docs/lost-state.md), then: stowage chunk remove "
+                                + former.displaced());
             }
             return tell(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());
         }

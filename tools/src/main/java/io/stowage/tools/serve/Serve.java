@@ -1,10 +1,13 @@
 package io.stowage.tools.serve;
 
+import io.stowage.codecs.ConfigKey;
+import io.stowage.engine.state.Setting;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.tools.Logs;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.ToolException;
+import io.stowage.tools.cluster.ClusterSetting;
 import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Terminal;
@@ -37,7 +40,8 @@ public final class Serve implements Runnable {
             split = ",",
             description = {
                 "The cluster exists, but its state is lost, and the directory is empty: ids of its extent managers.",
-                "Nothing is placed until each has reported or was removed. Needs the cluster's UUID (stowage init --cluster)."
+                "Nothing is placed until each has reported or was removed. Needs the cluster's UUID (stowage init --cluster).",
+                "Settings and pools have to be made again: docs/lost-state.md."
             })
     private int[] afresh = {};
 
@@ -68,6 +72,9 @@ public final class Serve implements Runnable {
         try (Running running = options.running();
                 StandaloneServer server = StandaloneServer.launch(
                         ServerSettings.context(settings, directory).startAfresh(afresh))) {
+            if (afresh.length > 0) {
+                terminal.error(defaultsWarning());
+            }
             terminal.line(greeting(server));
             terminal.flush();
             while (running.goesOn() && server.isRunning()) {
@@ -75,6 +82,13 @@ public final class Serve implements Runnable {
             }
             requireSound(server);
         }
+    }
+
+    private static String defaultsWarning() {
+        return "warning: the cluster's settings, pools and licence are lost with its state; EXTENT_BYTES, for one, is "
+                + ClusterSetting.text(ConfigKey.EXTENT_BYTES, Setting.EXTENT_BYTES.defaultValue())
+                + " again. Set them before the extent managers start: 'stowage config set', 'stowage pool create';"
+                + " 'stowage export' reads them from any copy of the old directory (docs/lost-state.md)";
     }
 
     private void serveAsMember(final Settings settings, final Path directory) {

@@ -1,7 +1,9 @@
 package io.stowage.tools.transfer;
 
 import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.Engine;
+import io.stowage.engine.state.Setting;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.journal.CommandSchema;
@@ -12,8 +14,11 @@ import io.stowage.tools.journal.StateListing;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Terminal;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,11 +30,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Write pools, nodes, chunks with their ids, and what each extent manager holds, as lines of JSON.",
+            "Write settings, pools, nodes, chunks with their ids, and what each extent manager holds, as lines of JSON.",
             "The server may run. 'stowage import' makes a new data directory of them, also of lines that you wrote yourself."
         })
 public final class Export implements Runnable {
     private static final String DEFAULT_POOL = "default";
+    private static final int LAST_PORT = 65_534;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -54,6 +60,15 @@ public final class Export implements Runnable {
 
     private static void write(final Engine engine, final Terminal terminal) {
         final StateListing listing = new StateListing(new CommandSchema());
+        for (final Map<String, String> setting :
+                listing.rows(engine, StateListing.Kind.SETTING).values()) {
+            final long value = Long.parseLong(of(setting, "value"));
+            final Setting known =
+                    Setting.ofCode(ConfigKey.valueOf(of(setting, "key")).value());
+            if (known != null && value != known.defaultValue()) {
+                say(terminal, "setConfig", "key", of(setting, "key"), "value", value);
+            }
+        }
         final Map<String, Map<String, String>> pools = listing.rows(engine, StateListing.Kind.POOL);
         pools.values().stream()
                 .map(pool -> of(pool, "name"))
@@ -75,8 +90,11 @@ public final class Export implements Runnable {
                     "brick",
                     of(node, "brick"));
         }
-        for (final Map<String, String> chunk :
-                listing.rows(engine, StateListing.Kind.CHUNK).values()) {
+        final Collection<Map<String, String>> chunks =
+                listing.rows(engine, StateListing.Kind.CHUNK).values();
+        final Set<String> addresses = new HashSet<>();
+        chunks.forEach(chunk -> addresses.add(of(chunk, "ip") + ' ' + of(chunk, "port")));
+        for (final Map<String, String> chunk : chunks) {
             say(
                     terminal,
                     "registerChunk",
@@ -85,7 +103,7 @@ public final class Export implements Runnable {
                     "ip",
                     of(chunk, "ip"),
                     "port",
-                    Integer.parseInt(of(chunk, "port")),
+                    port(chunk, addresses),
                     "pool",
                     of(pools.getOrDefault(of(chunk, "pool"), Map.of("name", DEFAULT_POOL)), "name"));
         }
@@ -123,6 +141,19 @@ public final class Export implements Runnable {
                     "rows",
                     holdings.getOrDefault((int) id, List.of()));
         }
+    }
+
+    /** A chunk whose place another one has taken has no port, and cannot be registered without: it gets the highest free one. */
+    private static int port(final Map<String, String> chunk, final Set<String> addresses) {
+        final int own = Integer.parseInt(of(chunk, "port"));
+        if (own != 0) {
+            return own;
+        }
+        int port = LAST_PORT;
+        while (!addresses.add(of(chunk, "ip") + ' ' + port)) {
+            port--;
+        }
+        return port;
     }
 
     private static String of(final Map<String, String> row, final String field) {

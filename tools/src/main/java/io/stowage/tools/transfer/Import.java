@@ -167,12 +167,24 @@ public final class Import implements Runnable {
                     throw new ToolException(
                             file + ", line " + number + ": " + reply + "; correct it, and run the command again");
                 }
+                if (line.contains("registerChunk") && !reply.isEmpty()) {
+                    requireId(number, read(number, line), read(number, reply));
+                }
             }
             return number;
         } catch (final IOException e) {
             throw unreadable(e);
         } catch (final ScenarioException e) {
             throw new ToolException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void requireId(final int number, final JsonNode line, final JsonNode reply) {
+        final long wanted = line.path("chunk").asLong(0);
+        final long given = reply.path("chunk").asLong(wanted);
+        if (wanted != 0 && given != wanted) {
+            throw new ToolException(file + ", line " + number + ": chunk " + wanted + " would become chunk " + given
+                    + "; give it an address of its own, and import without upgrade.level = hold");
         }
     }
 
