@@ -161,6 +161,19 @@ class ChunkIdentityTest {
     }
 
     @Test
+    void shouldNotHearADaemonFromTheAddressThatItsNodeHasLost() {
+        claim("10.0.0.2", 1, 1);
+        claim("10.0.0.3", 2, 1);
+        silence(2, 3);
+
+        assertThat(fixture.registerNode("10.0.0.2", "n2", "z2", "r2", Role.CHUNK, 2))
+                .isEqualTo(ResultCode.OK);
+
+        assertThat(keepAlive(1, 1)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(keepAlive(2, 1)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+    }
+
+    @Test
     void shouldAskWhereDisksAreOnceAnOlderCopyWasPutBack() {
         claim("10.0.0.3", 2, 1);
 

@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ChunkProtocol {
+    /** Tries for which a node waits that others fall silent at its old or its new address: by default a minute, four session timeouts. */
+    private static final int RENUMBERING_TRIES = 60;
+
+    private static final int PORT_MASK = 0xFF;
     private static final int SPREAD_FACTOR = 1_021;
     private static final int SPREAD_MASK = 0x7FFF;
 
@@ -62,6 +66,8 @@ public final class ChunkProtocol {
     private boolean isToRegister;
     private boolean keepsId;
     private boolean isJustRegistered;
+    private boolean insistsOnId;
+    private int renumberingTries;
     private boolean isAccepted;
     private boolean capabilitiesKnown;
     private long enabledCapabilities;
@@ -109,11 +115,20 @@ public final class ChunkProtocol {
 
     /**
      * Says that the chunk's id is kept with its data. It registers in the next session even if it has an id, for the disk may have moved; if it has none, the disk is
-     * a new one, whichever was at its address before.
+     * a new one, whichever was at its address before. Raises the incarnation by up to 255, depending on the port.
      */
     public void register() {
+        if (!keepsId) {
+            // The daemons of a machine often share an incarnation, and the server tells a disk from its clone by that.
+            identity.incarnation(identity.incarnation() + (registration.port() & PORT_MASK));
+        }
         keepsId = true;
         isToRegister = true;
+    }
+
+    /** The chunk's address has changed: it stops rather than take another id from a server that knows chunks by their address alone. */
+    public void insistOnId() {
+        insistsOnId = true;
     }
 
     /** The session was lost or closed. */
@@ -377,11 +392,20 @@ public final class ChunkProtocol {
             return;
         }
         awaitedCorrelationId = 0;
+        if (insistsOnId && (int) reply.chunk() != chunk()) {
+            final long own = Integer.toUnsignedLong(chunk());
+            refusal = new Refusal(ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, reply.chunk(), own, true);
+            state = ChunkState.STOPPED;
+            listener.onStopped(ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, reply.chunk(), own);
+            return;
+        }
+        insistsOnId = false;
         final long enabled = reply.enabledCapabilities();
         identity.sender((int) reply.chunk());
         state = ChunkState.REOPEN;
         isToRegister = false;
         isJustRegistered = true;
+        renumberingTries = 0;
         listener.onRegistered(identity.sender(), (int) reply.node());
         onCapabilities(enabled);
     }
@@ -451,12 +475,14 @@ public final class ChunkProtocol {
         switch (state) {
             case AWAIT_NODE -> {
                 // An operator moved or renamed the node: what he said stands.
-                final boolean isElsewhere = reason == Reason.NODE_DIFFERS;
+                // Where a new disk of this machine keeps another node alive at its address, waiting has no end.
+                renumberingTries = reason == Reason.CHUNK_ELSEWHERE ? renumberingTries + 1 : 0;
+                final boolean isElsewhere = reason == Reason.NODE_DIFFERS || renumberingTries > RENUMBERING_TRIES;
                 state = isElsewhere ? ChunkState.REGISTER_CHUNK : ChunkState.REGISTER_NODE;
                 dueNs = isElsewhere ? nowNs : nowNs + settings.retryDelayNs();
             }
             case AWAIT_CHUNK -> {
-                state = ChunkState.REGISTER_CHUNK;
+                state = renumberingTries > RENUMBERING_TRIES ? ChunkState.REGISTER_NODE : ChunkState.REGISTER_CHUNK;
                 dueNs = nowNs + settings.retryDelayNs();
             }
             case ALIVE -> {

@@ -140,6 +140,21 @@ class ChunkProtocolTest {
     }
 
     @Test
+    void shouldJoinTheNodeAtItsAddressWhereItsOwnCannotFollowForAMinute() {
+        final ChunkProtocol protocol = protocol(7, this::measure);
+        protocol.register();
+        protocol.onConnected(sent);
+        for (int second = 0; second <= 60; second++) {
+            protocol.poll(nowNs);
+            final long node = sent.take(RegisterNodeDecoder.TEMPLATE_ID).correlationId();
+            deliver(protocol, server.command(node, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, 7));
+            nowNs += SECOND_NS;
+        }
+        protocol.poll(nowNs);
+        sent.take(RegisterChunkDecoder.TEMPLATE_ID);
+    }
+
+    @Test
     void shouldTryARefusedRegistrationAgainLater() {
         final ChunkProtocol protocol = protocol(0, this::measure);
         protocol.onConnected(sent);
@@ -298,6 +313,9 @@ class ChunkProtocolTest {
                 server.registerNode(sent.take(RegisterNodeDecoder.TEMPLATE_ID).correlationId(), 4));
         protocol.poll(nowNs);
         final SentFrames.Frame chunk = sent.take(RegisterChunkDecoder.TEMPLATE_ID);
+        assertThat(chunk.command().incarnation())
+                .as("unlike that of the next port")
+                .isEqualTo(2 + 10_201 % 256);
         assertThat(new RegisterChunkDecoder()
                         .wrapAndApplyHeader(chunk.buffer(), 0, chunk.header())
                         .keepsId())

@@ -4,6 +4,7 @@ import io.stowage.codecs.Health;
 import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.table.RowTable;

@@ -16,6 +16,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.command.ToldCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.RulesLevel;

@@ -13,6 +13,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.command.ToldCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
@@ -148,7 +149,9 @@ public final class RegisterChunkCommand {
                 }
                 if (known != there) {
                     displace(command, there);
+                    final int left = chunks.node(known);
                     places.move(command, known, newNode, port);
+                    topology.removeIfEmpty(left);
                     topology.changed(command);
                 }
                 claim(command, known, known != there);

@@ -458,6 +458,11 @@ public final class ClusterTable extends RowTable {
         return hasGivenChunkId(chunkId);
     }
 
+    /** {@return the next chunk id, which is not taken by this} */
+    public int peekChunkId() {
+        return buffer.getInt(row + NEXT_CHUNK_ID);
+    }
+
     /**
      * Takes the next node id.
      *

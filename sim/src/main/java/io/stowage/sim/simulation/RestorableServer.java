@@ -248,7 +248,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         append(entry(new SessionClosedEncoder()).sessionId(0));
     }
 
-    /** As a server computes it. */
+    /** A server adds a random distance, which may repeat ids by a small chance: that is left out. */
     private long firstNewChunk() {
         return (world.timestampMs() - EPOCH_2020_MS) / 1_000;
     }
