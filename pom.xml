@@ -37,6 +37,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Tests with this tag have a profile of their own. -->
     <stowage.excluded.tests>long</stowage.excluded.tests>
+    <!-- Tests with the tag "sized" run many more rounds where this is true. -->
+    <stowage.long>false</stowage.long>
     <!-- Reproducible builds: the time stamp in every archive. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -344,7 +346,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags}</argLine>
+            <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dstowage.long=${stowage.long}</argLine>
             <forkCount>${stowage.test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -477,38 +479,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dagrona.strict.alignment.checks=true</argLine>
+          <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dstowage.long=${stowage.long} -Dagrona.strict.alignment.checks=true</argLine>
           <forkCount>${stowage.test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <excludedGroups>${stowage.excluded.tests}</excludedGroups>
         </configuration>
-      </plugin>
-
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>${jacoco.version}</version>
-        <configuration>
-          <excludes>
-            <exclude>io/stowage/codecs/*</exclude>
-          </excludes>
-        </configuration>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>report</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>report</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -522,11 +498,44 @@
       </modules>
     </profile>
     <profile>
-      <!-- The tests that take minutes each, of whole clusters under faults; and these alone. -->
+      <!-- Writes to */target/site/jacoco which lines the tests reach. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <excludes>
+                <exclude>io/stowage/codecs/*</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The tests that take long, and at their full size those that run a few rounds otherwise; and these alone. -->
       <id>long</id>
       <properties>
         <stowage.excluded.tests />
-        <jacoco.skip>true</jacoco.skip>
+        <stowage.long>true</stowage.long>
       </properties>
       <build>
         <plugins>
@@ -534,7 +543,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <groups>long</groups>
+              <groups>long | sized</groups>
             </configuration>
           </plugin>
         </plugins>
@@ -544,7 +553,7 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
-                <groups>long</groups>
+                <groups>long | sized</groups>
               </configuration>
             </plugin>
           </plugins>

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * server's start after each: it is refused, cut with a message, left out with a warning, or changes nothing at all.
  */
 @Timeout(900)
+@Tag("sized")
 class FlippedByteTest {
     /** {@code -Dstowage.faults.every-byte=true}: a longer journal, and all of what was set aside for more. */
     private static final boolean IS_LONG = Boolean.getBoolean("stowage.faults.every-byte");
@@ -35,6 +37,9 @@ class FlippedByteTest {
 
     /** One damaged snapshot in so many is given to all of a start; the others to what chooses snapshots. */
     private static final int WHOLE_START_STEP = IS_LONG ? 1 : 61;
+
+    /** Of the bytes in use one in so many is damaged. */
+    private static final int STEP = IS_LONG || Boolean.getBoolean("stowage.long") ? 1 : 5;
 
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -68,7 +73,7 @@ class FlippedByteTest {
         for (final Path file : image.cycles()) {
             final byte[] good = image.bytes(file);
             final JournalRegions regions = JournalRegions.of(good);
-            for (int at = 0; at < good.length; at += at < regions.usedEnd() ? 1 : UNWRITTEN_STEP) {
+            for (int at = 0; at < good.length; at += at < regions.usedEnd() ? STEP : UNWRITTEN_STEP) {
                 final byte[] bytes = good.clone();
                 bytes[at] ^= (byte) (1 << at % Byte.SIZE);
                 table.count(regions.at(at), fate(image, file, bytes, whole, prefixes, file + " at " + at));
@@ -93,7 +98,7 @@ class FlippedByteTest {
         final DataImage.Start whole = start(image, file, good);
         final DamageTable table = new DamageTable();
 
-        for (int length = 0; length <= regions.usedEnd(); length++) {
+        for (int length = 0; length <= regions.usedEnd(); length += STEP) {
             final DataImage.Start found = start(image, file, Arrays.copyOf(good, length));
             // A file that ends between two batches is a shorter journal: only the mark of an orderly stop could tell.
             assertThat(found.stateHash())
@@ -121,7 +126,7 @@ class FlippedByteTest {
         assertThat(whole.warnings()).isEmpty();
         final DamageTable table = new DamageTable();
 
-        for (int at = 0; at < good.length; at++) {
+        for (int at = 0; at < good.length; at += STEP) {
             final byte[] bytes = good.clone();
             bytes[at] ^= (byte) (1 << at % Byte.SIZE);
             table.count("flipped: " + SnapshotRegions.at(good, at), snapshotFate(image, file, bytes, whole, at));
@@ -132,7 +137,7 @@ class FlippedByteTest {
 
         System.out.println(
                 "a snapshot of " + good.length + " bytes, one bit flipped in each byte, cut at each length\n" + table);
-        assertThat(table.total(Fate.LEFT_OUT)).isEqualTo(2 * good.length);
+        assertThat(table.total(Fate.LEFT_OUT)).isEqualTo(2 * Math.ceilDiv(good.length, STEP));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.stowage.faults.FreePorts;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ class ClusterUpIT {
     private Path scratch;
 
     @Test
+    @Tag("long")
     void shouldRunAWholeClusterAndStartAgainWhatDies() {
         final String root = scratch.resolve("cluster").toString();
         try (ServerProcess cluster = up(root, FreePorts.inARow(PORTS))) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("long")
     void shouldStartFromACacheOnceAServerWasAsked() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
         final String installed = install().toString();

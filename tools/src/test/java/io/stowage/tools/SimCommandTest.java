@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFindAFaultAndShrinkItToAScenario(@TempDir final Path scratch) throws IOException {
         // when
         final Cli.Result found =

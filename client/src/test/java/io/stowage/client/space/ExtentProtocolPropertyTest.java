@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The real protocol against a naive server, over a network that delays, drops and cuts, with an application that accepts,
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the tables hold, and the report in force held exactly the effects of the versions below its own; and whenever nothing is on
  * its way, the server's rows are those of the ledger. What runs always holds its slots. At the end, all reported: exactly the truth; and deltas alone keep it so.
  */
+@Tag("sized")
 class ExtentProtocolPropertyTest {
     private static final long MILLI_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -40,8 +43,12 @@ class ExtentProtocolPropertyTest {
                         "in step");
     }
 
+    private static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("stowage.long") ? 20 : 5);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @MethodSource("seeds")
     void shouldNeverLetTheServerCountTooLittleAndHealInTheEnd(final long seed) {
         // given
         final ExtentWorld world = new ExtentWorld(seed);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,8 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Thousands of odd little clusters and odder requests: whatever the engine answers is held against the naive twin of the
  * rules. A failure prints its seed, the cluster and the request; {@code -Dstowage.placement.seed=} tries one seed alone.
  */
+@Tag("sized")
 class PlacementPropertyTest {
-    private static final int TOPOLOGIES = 300;
+    private static final int TOPOLOGIES = Boolean.getBoolean("stowage.long") ? 300 : 100;
     private static final int REQUESTS = 8;
     private static final int VERIFY_EVERY = 10;
     private static final int EXTENTS = 12;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class LeaderHandOverTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotForgetTheMaintenanceOfItsNodeWhileNobodyCanFollowAndAnOperatorAsksInVain() {
         final List<ServerSummary> summaries = new ArrayList<>();
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll()) {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("sized")
 class JournalKillTest {
-    private static final int ROUNDS = 10;
+    private static final int ROUNDS = Boolean.getBoolean("stowage.long") ? 10 : 4;
 
     @TempDir
     Path directory;

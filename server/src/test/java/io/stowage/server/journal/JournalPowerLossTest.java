@@ -7,6 +7,7 @@ import io.stowage.faults.LoopFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a file system in a file that is shut down under load, for which the machine must let us mount one. */
+@Tag("sized")
 class JournalPowerLossTest {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = Boolean.getBoolean("stowage.long") ? 4 : 2;
     private static final long DISK_BYTES = 512L << 20;
 
     @TempDir

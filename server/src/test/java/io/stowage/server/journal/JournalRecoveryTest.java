@@ -13,6 +13,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,6 +136,7 @@ class JournalRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNeverSkipAFlippedBitBeforeTheLastBatch() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 6);
         image.restore(directory);
@@ -217,6 +219,7 @@ class JournalRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRefuseToReadOverAnyDamageInAnOlderCycle() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, SMALL_CYCLE, 10);
         image.restore(directory);

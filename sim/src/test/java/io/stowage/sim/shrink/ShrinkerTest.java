@@ -12,17 +12,25 @@ import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Failures become short scenarios that fail where the fault is, and pass where it is not. */
+@Tag("sized")
 class ShrinkerTest {
     private static final int STEPS = 2_000;
     private static final int SEEDS = 40;
 
+    private static Stream<String> faults() {
+        return Stream.of("fence-ignored", "dropped-thin-forgotten", "prioritized-not-counted", "feasible-refused")
+                .limit(Boolean.getBoolean("stowage.long") ? 4 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"dropped-thin-forgotten", "fence-ignored", "prioritized-not-counted", "feasible-refused"})
+    @MethodSource("faults")
     void shouldShrinkAFaultOfTheEngineToAShortScenario(final String name) {
         // given
         final Fault fault = MutationCheck.fault(name);

@@ -6,17 +6,19 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The laws of space hold under faults; and the checks that say so can fail. */
+@Tag("sized")
 class SimulationTest {
     private static final int STEPS = 3_000;
 
     static LongStream fixedSeeds() {
-        return LongStream.rangeClosed(1, 20);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("stowage.long") ? 20 : 8);
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class CppClientIT {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTheChunkOfADaemonHealthyAlsoWhenTheLeaderOfAClusterHasEnded() throws Exception {
         // given
         final Path program = build(compiler());

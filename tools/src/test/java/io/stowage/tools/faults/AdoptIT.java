@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ class AdoptIT {
 
     @Test
     @Timeout(900)
+    @Tag("long")
     void shouldKeepAllThatWasAcknowledgedFromOneToThreeToFiveAndBack() {
         final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class FullDiskIT {
     }
 
     @Test
+    @Tag("long")
     void shouldServeOnWhereASnapshotFindsNoRoomAndMakeItOnceThereIs() throws IOException {
         final String[] blocksForTheJournal = {
             "journal.cycle-bytes=4MiB", "journal.reserve-bytes=2MiB", "journal.min-free-bytes=16KiB"

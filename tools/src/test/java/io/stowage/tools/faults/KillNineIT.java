@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.Sometimes;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that is killed under load, again and again, forgets nothing that it has acknowledged and invents nothing. */
+@Tag("sized")
 class KillNineIT {
-    private static final int KILLS = Integer.getInteger("stowage.faults.kills", 12);
+    private static final int KILLS =
+            Integer.getInteger("stowage.faults.kills", Boolean.getBoolean("stowage.long") ? 12 : 5);
 
     @TempDir
     private Path scratch;

@@ -3,13 +3,16 @@ package io.stowage.tools.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose leaders are killed or stopped under load forgets nothing that it has acknowledged, and invents nothing. */
+@Tag("sized")
 class LeaderKillIT {
-    private static final int KILLS = Integer.getInteger("stowage.faults.leader-kills", 3);
+    private static final int KILLS =
+            Integer.getInteger("stowage.faults.leader-kills", Boolean.getBoolean("stowage.long") ? 3 : 2);
 
     @TempDir
     private Path scratch;
@@ -25,6 +28,7 @@ class LeaderKillIT {
 
     @Test
     @Timeout(300)
+    @Tag("long")
     void shouldHearNothingMoreFromALeaderThatStoodStill() {
         final LeaderFaults.Counts counts = run(LeaderFaults.Fault.STOP, 1);
 

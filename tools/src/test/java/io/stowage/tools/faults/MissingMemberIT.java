@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.tools.Cli;
 import io.stowage.tools.ExitCode;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ class MissingMemberIT {
     private Path scratch;
 
     @Test
+    @Tag("long")
     void shouldNotCallADeadMemberAlive() {
         try (MemberFleet fleet = new MemberFleet(scratch)) {
             // given

@@ -6,20 +6,27 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.stowage.faults.Sometimes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A server at {@code sync = batch} that loses its power under load, again and again, forgets nothing that it has acknowledged. */
+@Tag("sized")
 class PowerLossIT {
     private static final int LOSSES = Integer.getInteger("stowage.faults.power-losses", 4);
 
     @TempDir
     private Path scratch;
 
+    private static List<String> fileSystems() {
+        return Boolean.getBoolean("stowage.long") ? List.of("ext4", "xfs") : List.of("ext4");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"ext4", "xfs"})
+    @MethodSource("fileSystems")
     @Timeout(900)
     void shouldHoldEveryAcknowledgedReservationAfterPowerLosses(final String type) throws Exception {
         final long seed = Long.getLong("stowage.test.seed", System.nanoTime());

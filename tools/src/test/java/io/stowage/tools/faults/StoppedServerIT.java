@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class StoppedServerIT {
     }
 
     @Test
+    @Tag("long")
     void shouldEndAfterAStopThatItsMediaDriverTookForDeathAndForgetNothing() {
         try (FaultClients clients = new FaultClients()) {
             try (ServerProcess server = start("media.liveness-timeout=2s")) {

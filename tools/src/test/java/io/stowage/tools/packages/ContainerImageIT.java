@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -92,6 +93,7 @@ class ContainerImageIT {
 
     /** Nothing of this machine is there but what an engine mounts: no library may be missing. */
     @Test
+    @Tag("long")
     void shouldServeWithNothingButTheImage() throws Exception {
         final Path root = Files.createDirectory(scratch.resolve("root"));
         for (final JsonNode layer : manifest().get("layers")) {

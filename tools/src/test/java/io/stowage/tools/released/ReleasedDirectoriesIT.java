@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Whoever has a data directory that a released version wrote opens it with this one, and finds everything. */
 @Timeout(600)
+@Tag("sized")
 class ReleasedDirectoriesIT {
     /** A chunk keeps alive; a copy that ran under the old version ends; an extent manager takes more, and reports. */
     private static final String MORE = """
@@ -35,11 +37,19 @@ class ReleasedDirectoriesIT {
 
     private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
 
+    private static final boolean IS_LONG = Boolean.getBoolean("stowage.long");
+
     @TempDir
     private Path scratch;
 
     private static List<Arguments> recordings() {
-        return opened("stopped", "killed", "demo", "cluster");
+        return IS_LONG ? opened("stopped", "killed", "demo", "cluster") : opened("killed", "cluster");
+    }
+
+    private static List<Recording> journals() {
+        return Stream.of("stopped", "killed", "demo", "cluster")
+                .flatMap(name -> Recording.ofAllVersions(name).stream())
+                .toList();
     }
 
     private static List<Arguments> backups() {
@@ -49,7 +59,9 @@ class ReleasedDirectoriesIT {
     private static List<Arguments> opened(final String... names) {
         return Stream.of(names)
                 .flatMap(name -> Recording.ofAllVersions(name).stream())
-                .flatMap(recording -> Stream.of(Opening.values()).map(opening -> Arguments.of(recording, opening)))
+                .flatMap(recording -> Stream.of(Opening.values())
+                        .filter(opening -> IS_LONG || opening == Opening.AUTO)
+                        .map(opening -> Arguments.of(recording, opening)))
                 .toList();
     }
 
@@ -58,7 +70,6 @@ class ReleasedDirectoriesIT {
     void shouldFindWhatAReleasedVersionWroteAndGoOn(final Recording recording, final Opening opening) {
         // given
         recording.unpack(scratch);
-        compareJournals(recording, opening);
         final Answers acknowledged;
         try (Servers servers = new Servers(scratch, opening)) {
             final Answers found = servers.ask(recording.questions());
@@ -105,7 +116,10 @@ class ReleasedDirectoriesIT {
     }
 
     /** Replayed by the rules that wrote them, journals give the state of then, and so do snapshots. */
-    private void compareJournals(final Recording recording, final Opening opening) {
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("journals")
+    void shouldReplayWhatAReleasedVersionWrote(final Recording recording) {
+        recording.unpack(scratch);
         final List<Path> directories = Servers.directories(scratch);
         for (int i = 0; i < directories.size(); i++) {
             final JsonNode then = recording.journals().get(i);
@@ -113,9 +127,7 @@ class ReleasedDirectoriesIT {
             assertThat(now.get("commands")).isEqualTo(then.get("commands"));
             assertThat(now.get("lastPosition")).isEqualTo(then.get("lastPosition"));
             assertThat(now.get("snapshots")).isEqualTo(then.get("snapshots"));
-            if (opening == Opening.HOLD) {
-                assertThat(now.get("stateHash")).isEqualTo(then.get("stateHash"));
-            }
+            assertThat(now.get("stateHash")).isEqualTo(then.get("stateHash"));
         }
     }
 

@@ -44,7 +44,6 @@ public final class PeerBuild {
                             "-Ppeers",
                             "-Dmaven.test.skip=true",
                             "-Dspotless.check.skip=true",
-                            "-Djacoco.skip=true",
                             "-pl",
                             MODULE.toString(),
                             "-am",
