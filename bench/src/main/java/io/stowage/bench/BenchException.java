@@ -4,21 +4,12 @@ package io.stowage.bench;
 public final class BenchException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /**
-     * With a message for people.
-     *
-     * @param message one line.
-     */
+    /** With a message for people. */
     public BenchException(final String message) {
         super(message);
     }
 
-    /**
-     * With a message for people and what stands behind it.
-     *
-     * @param message one line.
-     * @param cause   of the failure.
-     */
+    /** With a message for people and what stands behind it. */
     public BenchException(final String message, final Throwable cause) {
         super(message, cause);
     }

@@ -38,8 +38,6 @@ public final class BenchMain implements Runnable {
     /**
      * Runs one benchmark.
      *
-     * @param out  gets the figures.
-     * @param err  gets what went wrong.
      * @param args the command line, from {@code bench} on.
      * @return 0 done, 1 failed, 2 wrong usage.
      */

@@ -44,11 +44,7 @@ public final class RunDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Where it is.
-     *
-     * @return path.
-     */
+    /** Where it is. */
     public Path path() {
         return path;
     }

@@ -9,8 +9,6 @@ import tools.jackson.databind.json.JsonMapper;
  * One run of the program.
  *
  * @param status of the exit.
- * @param out    standard output.
- * @param err    standard error.
  */
 record Program(int status, String out, String err) {
     static Program run(final String... args) {

@@ -11,7 +11,6 @@ final class LateConnect {
      * Connects in vain.
      *
      * @param context with a time to connect; it is told a clock.
-     * @param step    at which the time is over.
      * @param waiting polls what must be polled meanwhile.
      */
     static void at(final ConnectState step, final SessionContext context, final Waiting waiting) {

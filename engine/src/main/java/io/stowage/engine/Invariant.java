@@ -23,10 +23,6 @@ public final class Invariant {
     /**
      * Checks that two figures agree.
      *
-     * @param expected figure, recomputed.
-     * @param actual   figure, kept incrementally.
-     * @param law      that is broken otherwise.
-     * @param row      that is concerned.
      * @throws InvariantViolation if they differ.
      */
     public static void checkEquals(final long expected, final long actual, final String law, final int row) {

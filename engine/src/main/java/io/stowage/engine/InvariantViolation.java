@@ -4,11 +4,7 @@ package io.stowage.engine;
 public final class InvariantViolation extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param law that is broken.
-     */
+    /** Creates the exception. */
     public InvariantViolation(final String law) {
         super("invariant broken, the engine stops: " + law);
     }

@@ -4,11 +4,7 @@ package io.stowage.engine;
  * How much the engine holds at most. All memory is taken from these at start; beyond a limit a command is refused with
  * {@code BUSY / LIMIT_REACHED} and the limit.
  *
- * @param nodes           physical machines.
  * @param domains         zones, racks and bricks together.
- * @param pools           storage pools.
- * @param chunks          storage daemons.
- * @param extentManagers  extent managers.
  * @param spaceRows       rows of all reports together: one for each extent manager, chunk and space class in use.
  * @param stagedRows      rows of all reports that are arriving at the same time.
  * @param reservationRows rows of open reservations: one for each extent manager, space version, chunk and space class.
@@ -61,20 +57,12 @@ public record Limits(
         require("reservation-rows", reservationRows, 20_000_000);
     }
 
-    /**
-     * Room for a mid-sized cluster: 16,384 chunks, 128 extent managers, a million rows; about 160 MiB.
-     *
-     * @return these limits.
-     */
+    /** Room for a mid-sized cluster: 16,384 chunks, 128 extent managers, a million rows; about 160 MiB. */
     public static Limits defaults() {
         return new Limits(16_384, 16_384, 64, 16_384, 128, 1 << 20, 1 << 18, 1 << 18);
     }
 
-    /**
-     * Room for tests and scenarios: 1,024 chunks, 32 extent managers; a few MiB.
-     *
-     * @return these limits.
-     */
+    /** Room for tests and scenarios: 1,024 chunks, 32 extent managers; a few MiB. */
     public static Limits small() {
         return new Limits(1_024, 1_024, 16, 1_024, 32, 1 << 15, 1 << 14, 1 << 15);
     }
@@ -83,7 +71,6 @@ public record Limits(
      * The same with another number of extent managers.
      *
      * @param count at most.
-     * @return limits.
      */
     public Limits withExtentManagers(final int count) {
         return new Limits(nodes, domains, pools, chunks, count, spaceRows, stagedRows, reservationRows);

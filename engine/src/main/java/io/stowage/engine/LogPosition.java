@@ -18,7 +18,6 @@ public final class LogPosition {
      * The position after an entry.
      *
      * @param position before the entry, bytes.
-     * @param length   of the entry's command, bytes.
      * @return position after it, bytes.
      */
     public static long after(final long position, final int length) {

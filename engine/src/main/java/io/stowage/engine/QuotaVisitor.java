@@ -6,8 +6,6 @@ public interface QuotaVisitor {
     /**
      * What one of them may run.
      *
-     * @param em        id of the extent manager.
-     * @param kind      code of the schema's CommandKind.
      * @param chunk     id of the lease owner; 0: the whole cluster.
      * @param bound     the most that it may be running, whatever it has heard.
      * @param allowance that it has, or will have heard of.

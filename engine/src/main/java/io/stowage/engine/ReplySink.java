@@ -24,19 +24,14 @@ public interface ReplySink {
      *
      * @param sessionId session that sent the command; 0: nobody waits.
      * @param buffer    holding the frame: SBE header and message.
-     * @param offset    of the frame.
-     * @param length    of the frame, bytes.
      */
     void onReply(long sessionId, DirectBuffer buffer, int offset, int length);
 
     /**
      * An event for every open session of a role.
      *
-     * @param role   whose sessions are meant.
      * @param id     of the extent manager or chunk; 0: all of the role.
      * @param buffer holding the frame: SBE header and message.
-     * @param offset of the frame.
-     * @param length of the frame, bytes.
      */
     void onEvent(Role role, int id, DirectBuffer buffer, int offset, int length);
 }

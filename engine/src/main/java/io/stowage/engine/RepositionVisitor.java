@@ -6,8 +6,6 @@ public interface RepositionVisitor {
     /**
      * One that holds slots.
      *
-     * @param em          id of the extent manager.
-     * @param number      by which it ends.
      * @param destination id of the chunk that is written.
      * @param sources     ids of the chunks that are read.
      */

@@ -12,14 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotCheck {
     private SnapshotCheck() {}
 
-    /**
-     * Reads every byte.
-     *
-     * @param source with the snapshot.
-     * @param offset of its first byte.
-     * @param length bytes.
-     * @return what is wrong with it, or null.
-     */
+    /** Reads every byte: what is wrong with it, or null. */
     public static @Nullable String fault(final DirectBuffer source, final int offset, final int length) {
         if (length < SnapshotLayout.HEADER_LENGTH) {
             return "it is cut off";
@@ -56,8 +49,6 @@ public final class SnapshotCheck {
      * Hash of the state that a snapshot holds, as its header tells it.
      *
      * @param source with a snapshot that has no fault.
-     * @param offset of its first byte.
-     * @return the hash.
      */
     public static long stateHash(final DirectBuffer source, final int offset) {
         return source.getLong(offset + SnapshotLayout.STATE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN);

@@ -9,8 +9,6 @@ public interface SnapshotSink {
      * Takes the next bytes.
      *
      * @param buffer with them, valid during the call only.
-     * @param offset of the first.
-     * @param length how many.
      */
     void onBytes(DirectBuffer buffer, int offset, int length);
 }

@@ -6,8 +6,6 @@ public interface TableVisitor {
     /**
      * A table.
      *
-     * @param name      of the table.
-     * @param rows      in use.
      * @param highWater rows up to the highest one that is used or free for use again.
      * @param capacity  rows at most.
      */

@@ -25,7 +25,6 @@ public final class BlockDeviceProbe {
     /**
      * A probe of one machine.
      *
-     * @param roots where its kernel's trees are
      * @param answerLimitNs how long to wait for each device
      */
     public BlockDeviceProbe(final KernelRoots roots, final long answerLimitNs) {
@@ -74,7 +73,6 @@ public final class BlockDeviceProbe {
     /**
      * The disk under a file system: the whole device, also if a partition of it is mounted.
      *
-     * @param fileSystem as reported on this machine
      * @return the disk, or why there is no single one
      */
     public Reading<BlockDeviceReport> under(final FileSystemReport fileSystem) {

@@ -19,9 +19,6 @@ final class BoundedCalls {
      * Asks in a thread of its own.
      *
      * @param subject what is asked, as in "statvfs /mnt/data"; also the key under which it is asked once at a time
-     * @param limitNs how long to wait
-     * @param source the question
-     * @param <T> the answer's type
      * @return the answer, the question's failure, or that none came in time
      */
     <T> Reading<T> call(final String subject, final long limitNs, final ReadingSource<T> source) {

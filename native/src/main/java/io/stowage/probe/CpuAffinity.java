@@ -12,11 +12,7 @@ import java.io.IOException;
 public final class CpuAffinity {
     private CpuAffinity() {}
 
-    /**
-     * The CPUs the calling thread may run on.
-     *
-     * @return the set, or why it cannot be known
-     */
+    /** The CPUs the calling thread may run on: the set, or why it cannot be known. */
     public static Reading<CpuSet> allowed() {
         return ofThisThread().flatMap(thread -> ReadingSource.readingOf(() -> CpuSet.ofBits(SchedAffinity.current())));
     }

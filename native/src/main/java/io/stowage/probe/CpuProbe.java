@@ -10,20 +10,12 @@ import java.util.Optional;
 public final class CpuProbe {
     private final KernelRoots roots;
 
-    /**
-     * A probe of one machine.
-     *
-     * @param roots where its kernel's trees are
-     */
+    /** A probe of one machine. */
     public CpuProbe(final KernelRoots roots) {
         this.roots = roots;
     }
 
-    /**
-     * All that is known of the processors.
-     *
-     * @return the report; {@link CpuReport#allowed} is the calling thread's
-     */
+    /** All that is known of the processors: the report; {@link CpuReport#allowed} is the calling thread's. */
     public CpuReport probe() {
         return new CpuReport(
                 Runtime.getRuntime().availableProcessors(),
@@ -34,29 +26,17 @@ public final class CpuProbe {
                 numaNodes());
     }
 
-    /**
-     * The CPUs that run.
-     *
-     * @return the set, or why it cannot be known
-     */
+    /** The CPUs that run: the set, or why it cannot be known. */
     public Reading<CpuSet> online() {
         return cpuList(roots.sys().resolve("devices/system/cpu/online"));
     }
 
-    /**
-     * The CPUs that the scheduler leaves alone, fit for a pinned thread.
-     *
-     * @return the set, empty if none is isolated, or why it cannot be known
-     */
+    /** The CPUs that the scheduler leaves alone, fit for a pinned thread: the set, empty if none is isolated, or why it cannot be known. */
     public Reading<CpuSet> isolated() {
         return cpuList(roots.sys().resolve("devices/system/cpu/isolated"));
     }
 
-    /**
-     * The memory nodes.
-     *
-     * @return by number, or why they cannot be known
-     */
+    /** The memory nodes: by number, or why they cannot be known. */
     public Reading<List<NumaNode>> numaNodes() {
         final Path folder = roots.sys().resolve("devices/system/node");
         // The same list format as for CPUs.
@@ -73,12 +53,7 @@ public final class CpuProbe {
         });
     }
 
-    /**
-     * The memory node next to a CPU.
-     *
-     * @param cpu its number
-     * @return the node's number, or why it cannot be known
-     */
+    /** The memory node next to a CPU: the node's number, or why it cannot be known. */
     public Reading<Integer> numaNodeOf(final int cpu) {
         return numaNodes().flatMap(nodes -> {
             final Optional<NumaNode> node = nodes.stream()

@@ -20,7 +20,6 @@ public final class CpuSet {
      * A set of the given CPUs.
      *
      * @param cpus numbers from 0 to {@link #MAX_CPU}
-     * @return the set
      * @throws IllegalArgumentException if a number is out of range
      */
     public static CpuSet of(final int... cpus) {
@@ -35,7 +34,6 @@ public final class CpuSet {
      * A set of the bits set.
      *
      * @param bits one bit a CPU; copied
-     * @return the set
      */
     static CpuSet ofBits(final BitSet bits) {
         return new CpuSet((BitSet) bits.clone());
@@ -45,7 +43,6 @@ public final class CpuSet {
      * Reads the kernel's list format.
      *
      * @param list numbers and ranges separated by commas, as in {@code 0-3,8}; blank for none
-     * @return the set
      * @throws IllegalArgumentException if it is written otherwise or a number is out of range
      */
     public static CpuSet parse(final String list) {
@@ -95,41 +92,24 @@ public final class CpuSet {
         return cpu >= 0 && cpus.get(cpu);
     }
 
-    /**
-     * Whether all of another set's CPUs are in this one.
-     *
-     * @param other the other set
-     * @return true if none is missing
-     */
+    /** Whether all of another set's CPUs are in this one: true if none is missing. */
     public boolean containsAll(final CpuSet other) {
         final BitSet missing = other.bits();
         missing.andNot(cpus);
         return missing.isEmpty();
     }
 
-    /**
-     * How many CPUs are in the set.
-     *
-     * @return the count
-     */
+    /** How many CPUs are in the set. */
     public int count() {
         return cpus.cardinality();
     }
 
-    /**
-     * The CPUs' numbers.
-     *
-     * @return ascending
-     */
+    /** The CPUs' numbers. */
     public IntStream stream() {
         return cpus.stream();
     }
 
-    /**
-     * One bit a CPU.
-     *
-     * @return a copy
-     */
+    /** One bit a CPU. */
     BitSet bits() {
         return (BitSet) cpus.clone();
     }

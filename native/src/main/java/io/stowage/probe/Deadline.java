@@ -5,11 +5,7 @@ final class Deadline {
     private final long startNs = System.nanoTime();
     private final long totalNs;
 
-    /**
-     * Ends some time from now.
-     *
-     * @param totalNs how long from now
-     */
+    /** Ends some time from now. */
     Deadline(final long totalNs) {
         this.totalNs = totalNs;
     }
@@ -24,20 +20,12 @@ final class Deadline {
         return Math.min(wantedNs, totalNs - elapsedNs());
     }
 
-    /**
-     * Whether it is over.
-     *
-     * @return true from the end on
-     */
+    /** Whether it is over: true from the end on. */
     boolean isOver() {
         return elapsedNs() >= totalNs;
     }
 
-    /**
-     * The time since the start.
-     *
-     * @return nanoseconds
-     */
+    /** The time since the start, nanoseconds. */
     long elapsedNs() {
         return System.nanoTime() - startNs;
     }

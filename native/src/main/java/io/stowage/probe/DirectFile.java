@@ -101,21 +101,12 @@ final class DirectFile implements AutoCloseable {
                 : new ReadMode.Direct(alignment.memoryBytes(), alignment.offsetBytes(), false);
     }
 
-    /**
-     * How reads and writes go.
-     *
-     * @return direct with its alignment, or buffered with the reason
-     */
+    /** How reads and writes go: direct with its alignment, or buffered with the reason. */
     ReadMode mode() {
         return mode;
     }
 
-    /**
-     * The unit of reading and writing.
-     *
-     * @param wantedBytes a power of two
-     * @return that, or the smallest power of two that the file system accepts, if more
-     */
+    /** The unit of reading and writing: that, or the smallest power of two that the file system accepts, if more. */
     int blockBytes(final int wantedBytes) {
         return switch (mode) {
             case ReadMode.Direct direct -> Math.max(wantedBytes, direct.offsetAlignmentBytes());
@@ -127,7 +118,6 @@ final class DirectFile implements AutoCloseable {
      * A buffer that may be read into and written from; lives as long as this file is open.
      *
      * @param lengthBytes its length, a multiple of {@link #blockBytes}
-     * @return the buffer, zeroed
      */
     MemorySegment buffer(final int lengthBytes) {
         final int alignmentBytes = switch (mode) {

@@ -21,13 +21,12 @@ public final class DirectReadLatency {
     /**
      * What a context has concluded.
      *
-     * @param directory where to put the file
-     * @param fileBytes its length
-     * @param blockBytes length of a read, before the file system's demands
-     * @param readLimit count of reads
+     * @param directory       where to put the file
+     * @param blockBytes      length of a read, before the file system's demands
+     * @param readLimit       count of reads
      * @param durationLimitNs for writing and reading
-     * @param answerLimitNs for an answer that is late
-     * @param seed of offsets and contents
+     * @param answerLimitNs   for an answer that is late
+     * @param seed            of offsets and contents
      */
     record Bounds(
             Path directory,
@@ -42,11 +41,7 @@ public final class DirectReadLatency {
         this.bounds = bounds;
     }
 
-    /**
-     * Measures without a way to cancel other than interrupting the calling thread.
-     *
-     * @return what was measured, or why nothing was
-     */
+    /** Measures without a way to cancel other than interrupting the calling thread: what was measured, or why nothing was. */
     public Reading<LatencyReport> run() {
         return run(() -> false);
     }
@@ -105,12 +100,7 @@ public final class DirectReadLatency {
         /** With all defaults; the directory has none. */
         public Context() {}
 
-        /**
-         * Where to put the file: on the disk to measure.
-         *
-         * @param path a writable directory
-         * @return this
-         */
+        /** Where to put the file: on the disk to measure. */
         public Context directory(final Path path) {
             directory = path;
             return this;
@@ -120,18 +110,13 @@ public final class DirectReadLatency {
          * Length of the file. A disk with a cache of its own answers from it, the smaller the file the more.
          *
          * @param bytes a multiple of {@link #blockBytes(int)}, at most {@link #FILE_BYTES_MAX}
-         * @return this
          */
         public Context fileBytes(final long bytes) {
             fileBytes = bytes;
             return this;
         }
 
-        /**
-         * Length of the file.
-         *
-         * @return bytes
-         */
+        /** Length of the file, bytes. */
         public long fileBytes() {
             return fileBytes;
         }
@@ -140,18 +125,13 @@ public final class DirectReadLatency {
          * Length of each read; raised to what the file system demands.
          *
          * @param bytes a power of two from 512 to {@link #BLOCK_BYTES_MAX}
-         * @return this
          */
         public Context blockBytes(final int bytes) {
             blockBytes = bytes;
             return this;
         }
 
-        /**
-         * Length of each read.
-         *
-         * @return bytes
-         */
+        /** Length of each read, bytes. */
         public int blockBytes() {
             return blockBytes;
         }
@@ -160,18 +140,13 @@ public final class DirectReadLatency {
          * How many reads to make.
          *
          * @param count from 1 to {@link #READ_LIMIT_MAX}
-         * @return this
          */
         public Context readLimit(final long count) {
             readLimit = count;
             return this;
         }
 
-        /**
-         * How many reads to make.
-         *
-         * @return count
-         */
+        /** How many reads to make. */
         public long readLimit() {
             return readLimit;
         }
@@ -180,18 +155,13 @@ public final class DirectReadLatency {
          * How long writing the file and reading it may take together.
          *
          * @param ns nanoseconds from 1 to {@link #DURATION_LIMIT_NS_MAX}
-         * @return this
          */
         public Context durationLimitNs(final long ns) {
             durationLimitNs = ns;
             return this;
         }
 
-        /**
-         * How long writing the file and reading it may take together.
-         *
-         * @return nanoseconds
-         */
+        /** How long writing the file and reading it may take together, nanoseconds. */
         public long durationLimitNs() {
             return durationLimitNs;
         }
@@ -200,38 +170,24 @@ public final class DirectReadLatency {
          * How long to wait after that for a read or write that is under way.
          *
          * @param ns nanoseconds from 1 to {@link #DURATION_LIMIT_NS_MAX}
-         * @return this
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
             return this;
         }
 
-        /**
-         * How long to wait for a read or write that is under way.
-         *
-         * @return nanoseconds
-         */
+        /** How long to wait for a read or write that is under way, nanoseconds. */
         public long answerLimitNs() {
             return answerLimitNs;
         }
 
-        /**
-         * Of the random offsets and the file's contents.
-         *
-         * @param value any
-         * @return this
-         */
+        /** Of the random offsets and the file's contents. */
         public Context seed(final long value) {
             seed = value;
             return this;
         }
 
-        /**
-         * Of the random offsets and the file's contents.
-         *
-         * @return the seed
-         */
+        /** Of the random offsets and the file's contents. */
         public long seed() {
             return seed;
         }
@@ -239,7 +195,6 @@ public final class DirectReadLatency {
         /**
          * Checks the bounds and makes the probe; the context cannot make another.
          *
-         * @return the probe
          * @throws IllegalArgumentException if something is out of bounds
          * @throws IllegalStateException if called twice
          */

@@ -15,8 +15,6 @@ final class EchoChannel {
     /**
      * Opens a channel that never waits.
      *
-     * @param address where it listens
-     * @return the channel
      * @throws IOException if the address is taken, or none of this machine
      */
     static DatagramChannel open(final InetSocketAddress address) throws IOException {
@@ -33,7 +31,6 @@ final class EchoChannel {
     /**
      * Takes the next datagram.
      *
-     * @param channel to read
      * @param packet gets the datagram, from 0 to its limit; what does not fit is cut off
      * @return the sender, null if there is none
      */
@@ -47,14 +44,7 @@ final class EchoChannel {
         }
     }
 
-    /**
-     * Sends a datagram.
-     *
-     * @param channel to write
-     * @param packet all up to its limit
-     * @param receiver anybody
-     * @return false if this machine has no room for it now; true if it left, or is lost already
-     */
+    /** Sends a datagram: false if this machine has no room for it now; true if it left, or is lost already. */
     static boolean send(final DatagramChannel channel, final ByteBuffer packet, final SocketAddress receiver) {
         try {
             return channel.send(packet.rewind(), receiver) > 0;

@@ -38,11 +38,7 @@ final class EchoLayout {
 
     private EchoLayout() {}
 
-    /**
-     * A buffer for packets.
-     *
-     * @return with room for one byte more, by which a packet that is too long gives itself away
-     */
+    /** A buffer for packets: with room for one byte more, by which a packet that is too long gives itself away. */
     static ByteBuffer newBuffer() {
         return ByteBuffer.allocateDirect(SIZE_BYTES + 1);
     }
@@ -51,7 +47,6 @@ final class EchoLayout {
      * Whether a buffer holds a packet of this layout.
      *
      * @param packet what was received, from 0 to its limit
-     * @param kind the wanted one
      * @return false for anything else
      */
     static boolean isA(final byte kind, final ByteBuffer packet) {

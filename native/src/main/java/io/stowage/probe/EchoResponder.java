@@ -25,7 +25,6 @@ public final class EchoResponder implements AutoCloseable {
      * Begins to listen.
      *
      * @param address the address that the peers ask, so that answers come from there; port 0 for any free one
-     * @return the responder
      * @throws IOException if the address is taken, or none of this machine
      */
     public static EchoResponder listen(final InetSocketAddress address) throws IOException {
@@ -35,18 +34,13 @@ public final class EchoResponder implements AutoCloseable {
     /**
      * Where it listens.
      *
-     * @return the address with its port
      * @throws IOException if it is closed
      */
     public InetSocketAddress address() throws IOException {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    /**
-     * Answers what has come.
-     *
-     * @return packets read, also those without an answer; 0 if there is nothing to do
-     */
+    /** Answers what has come: packets read, also those without an answer; 0 if there is nothing to do. */
     public int poll() {
         int packetCount = 0;
         while (packetCount < PACKETS_PER_POLL_MAX) {

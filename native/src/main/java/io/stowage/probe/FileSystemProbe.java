@@ -26,7 +26,6 @@ public final class FileSystemProbe {
     /**
      * A probe of one machine.
      *
-     * @param roots where its kernel's trees are
      * @param answerLimitNs how long to wait for each file system
      */
     public FileSystemProbe(final KernelRoots roots, final long answerLimitNs) {
@@ -107,9 +106,8 @@ public final class FileSystemProbe {
     /**
      * Asks a file system something else, with the same time limit.
      *
-     * @param subject what is asked, as in "identity of /mnt/data"; it is asked once at a time
+     * @param subject  what is asked, as in "identity of /mnt/data"; it is asked once at a time
      * @param question that may never be answered
-     * @param <T> the answer's type
      * @return the answer, or why there is none
      */
     public <T> Reading<T> ask(final String subject, final Supplier<T> question) {

@@ -13,11 +13,7 @@ import java.nio.file.Path;
 public record KernelRoots(Path proc, Path sys, Path dev) {
     private static final KernelRoots LIVE = new KernelRoots(Path.of("/proc"), Path.of("/sys"), Path.of("/dev"));
 
-    /**
-     * The usual places of this machine.
-     *
-     * @return {@code /proc}, {@code /sys} and {@code /dev}
-     */
+    /** The usual places of this machine: {@code /proc}, {@code /sys} and {@code /dev}. */
     public static KernelRoots live() {
         return LIVE;
     }

@@ -9,12 +9,7 @@ import java.nio.file.Path;
 final class KernelText {
     private KernelText() {}
 
-    /**
-     * A file's text without the line's end.
-     *
-     * @param file of procfs or sysfs
-     * @return the text, or why it cannot be read; a blank file counts as unreadable
-     */
+    /** A file's text without the line's end: the text, or why it cannot be read; a blank file counts as unreadable. */
     static Reading<String> text(final Path file) {
         return possiblyBlank(file)
                 .flatMap(text -> text.isEmpty() ? Reading.unavailable(file + ": empty") : Reading.measured(text));
@@ -23,19 +18,13 @@ final class KernelText {
     /**
      * A file's text without the line's end; a blank file is a value too.
      *
-     * @param file of procfs or sysfs
      * @return the text, or why it cannot be read
      */
     static Reading<String> possiblyBlank(final Path file) {
         return ReadingSource.readingOf(() -> contentOf(file).strip());
     }
 
-    /**
-     * A file's whole number.
-     *
-     * @param file of procfs or sysfs
-     * @return the number, or why there is none
-     */
+    /** A file's whole number: the number, or why there is none. */
     static Reading<Long> number(final Path file) {
         return text(file).flatMap(text -> {
             try {
@@ -46,12 +35,7 @@ final class KernelText {
         });
     }
 
-    /**
-     * A file's 0 or 1.
-     *
-     * @param file of procfs or sysfs
-     * @return whether it is 1, or why there is neither
-     */
+    /** A file's 0 or 1: whether it is 1, or why there is neither. */
     static Reading<Boolean> flag(final Path file) {
         return number(file)
                 .flatMap(number -> number == 0 || number == 1
@@ -63,7 +47,6 @@ final class KernelText {
      * All of a file.
      *
      * @param file of procfs or sysfs; drivers may put any bytes there, what is no UTF-8 is replaced
-     * @return its text
      * @throws IOException if it cannot be read
      */
     static String contentOf(final Path file) throws IOException {

@@ -30,12 +30,7 @@ final class LatencyMeasurement {
     private final Deadline deadline;
     private final Histogram histogram = new Histogram(SIGNIFICANT_DIGITS);
 
-    /**
-     * Its time begins now.
-     *
-     * @param bounds what to measure
-     * @param cancelled asked before each read and write
-     */
+    /** Its time begins now. */
     LatencyMeasurement(final DirectReadLatency.Bounds bounds, final BooleanSupplier cancelled) {
         this.bounds = bounds;
         this.cancelled = cancelled;
@@ -46,7 +41,6 @@ final class LatencyMeasurement {
     /**
      * Writes, reads, and drops the file.
      *
-     * @return what was measured
      * @throws IOException if not even one read could be made
      */
     LatencyReport measure() throws IOException {

@@ -6,22 +6,19 @@ import java.util.List;
 /**
  * What a latency probe measured; of a probe that ended early, what it had until then.
  *
- * @param directory where its file was
- * @param mode how it read, direct or through the page cache
- * @param ending why it ended
+ * @param directory  where its file was
+ * @param mode       how it read, direct or through the page cache
+ * @param ending     why it ended
  * @param queueDepth reads under way at the same time
  * @param blockBytes length of each read
- * @param fileBytes length of its file
- * @param readCount reads made
- * @param elapsedNs time from the first read to the last
- * @param minNs shortest read
- * @param meanNs mean of all reads
- * @param p50Ns half of the reads took no longer
- * @param p90Ns 90 % of the reads took no longer
- * @param p99Ns 99 % of the reads took no longer
- * @param p999Ns 99.9 % of the reads took no longer
- * @param maxNs longest read
- * @param histogram counts by latency, ascending, without empty buckets
+ * @param fileBytes  length of its file
+ * @param elapsedNs  time from the first read to the last
+ * @param meanNs     mean of all reads
+ * @param p50Ns      half of the reads took no longer
+ * @param p90Ns      90 % of the reads took no longer
+ * @param p99Ns      99 % of the reads took no longer
+ * @param p999Ns     99.9 % of the reads took no longer
+ * @param histogram  counts by latency, ascending, without empty buckets
  */
 public record LatencyReport(
         Path directory,
@@ -54,7 +51,6 @@ public record LatencyReport(
      * Reads of about the same latency.
      *
      * @param upToNs the longest of them took at most this; one less than a power of two
-     * @param readCount how many
      */
     public record Bucket(long upToNs, long readCount) {}
 }

@@ -11,12 +11,7 @@ import java.lang.foreign.MemorySegment;
 public final class MemoryPages {
     private MemoryPages() {}
 
-    /**
-     * Keeps memory from being swapped out ({@code mlock}).
-     *
-     * @param memory native memory
-     * @return its bytes, or why the kernel refuses, mostly the memlock limit
-     */
+    /** Keeps memory from being swapped out ({@code mlock}): its bytes, or why the kernel refuses, mostly the memlock limit. */
     public static Reading<Long> lock(final MemorySegment memory) {
         return ofNative(memory, MemoryAdvice::lock);
     }
@@ -24,7 +19,6 @@ public final class MemoryPages {
     /**
      * Ends {@link #lock}; locks do not nest.
      *
-     * @param memory native memory
      * @return its bytes, or why the kernel refuses
      */
     public static Reading<Long> unlock(final MemorySegment memory) {

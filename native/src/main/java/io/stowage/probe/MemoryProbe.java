@@ -10,20 +10,12 @@ import java.util.function.ToLongFunction;
 public final class MemoryProbe {
     private final KernelRoots roots;
 
-    /**
-     * A probe of one machine.
-     *
-     * @param roots where its kernel's trees are
-     */
+    /** A probe of one machine. */
     public MemoryProbe(final KernelRoots roots) {
         this.roots = roots;
     }
 
-    /**
-     * All that is known of the memory.
-     *
-     * @return the report; without Linux only the sizes that the JVM knows
-     */
+    /** All that is known of the memory: the report; without Linux only the sizes that the JVM knows. */
     public MemoryReport probe() {
         final Path file = roots.proc().resolve("meminfo");
         final Reading<String> memInfo = ReadingSource.readingOf(() -> KernelText.contentOf(file));

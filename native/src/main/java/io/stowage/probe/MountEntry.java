@@ -29,12 +29,7 @@ record MountEntry(
     private static final String READ_ONLY = "ro";
     private static final Pattern OCTAL = Pattern.compile("\\\\([01][0-7]{2})");
 
-    /**
-     * Reads a line.
-     *
-     * @param line of mountinfo
-     * @return the entry; empty if the line is malformed
-     */
+    /** Reads a line: the entry; empty if the line is malformed. */
     static Optional<MountEntry> parse(final String line) {
         final List<String> fields = Arrays.asList(line.split(" ", -1));
         // Optional fields (7) end at the separator; a mount point named "-" stands before them.

@@ -50,8 +50,6 @@ final class MountTable {
     /**
      * Reads the table as it is now.
      *
-     * @param procRoot where procfs is mounted
-     * @return the table
      * @throws IOException if procfs cannot be read
      */
     static MountTable read(final Path procRoot) throws IOException {
@@ -60,11 +58,7 @@ final class MountTable {
                 KernelText.contentOf(procRoot.resolve("filesystems")));
     }
 
-    /**
-     * The real file systems.
-     *
-     * @return for each file system its mounts, the most useful first, in the table's order
-     */
+    /** The real file systems: for each file system its mounts, the most useful first, in the table's order. */
     List<List<MountEntry>> realFileSystems() {
         final Map<String, List<MountEntry>> byDevice = entries.stream()
                 .filter(this::isReal)
@@ -84,12 +78,7 @@ final class MountTable {
         };
     }
 
-    /**
-     * What stands behind a mount.
-     *
-     * @param entry of this table
-     * @return its kind
-     */
+    /** What stands behind a mount. */
     FileSystemKind kindOf(final MountEntry entry) {
         return FileSystemKind.of(entry.type(), deviceTypes);
     }

@@ -39,7 +39,6 @@ public record NetworkCards(List<NetworkCardReport> all) {
      * The cards that do the work of a card: the members of a bond or bridge, the card under a VLAN. Errors of a cable
      * are counted there.
      *
-     * @param card one of these
      * @return cards that have none below them; just the given one if that is true of it
      */
     public List<NetworkCardReport> under(final NetworkCardReport card) {

@@ -35,7 +35,6 @@ interface NetworkKernel {
     /**
      * All cards.
      *
-     * @return in any order
      * @throws IOException with the reason why they cannot be listed
      */
     List<NetworkLink> links() throws IOException;
@@ -43,7 +42,6 @@ interface NetworkKernel {
     /**
      * The addresses of all cards.
      *
-     * @return in any order
      * @throws IOException with the reason why they cannot be listed
      */
     List<NetworkAddress> addresses() throws IOException;
@@ -51,8 +49,6 @@ interface NetworkKernel {
     /**
      * Speed and duplex.
      *
-     * @param card its name
-     * @return what the driver says
      * @throws IOException with the reason why it does not
      */
     LinkSettings linkSettings(String card) throws IOException;
@@ -60,8 +56,6 @@ interface NetworkKernel {
     /**
      * The driver.
      *
-     * @param card its name
-     * @return the driver's name
      * @throws IOException with the reason why it has none
      */
     String driver(String card) throws IOException;

@@ -40,7 +40,6 @@ public final class NetworkProbe {
     /**
      * A probe of any machine.
      *
-     * @param kernel who answers
      * @param answerLimitNs how long to wait for the list of cards, and for their drivers
      */
     NetworkProbe(final NetworkKernel kernel, final long answerLimitNs) {
@@ -48,11 +47,7 @@ public final class NetworkProbe {
         this.answerLimitNs = answerLimitNs;
     }
 
-    /**
-     * The network cards of this machine.
-     *
-     * @return the cards, or why they cannot be listed
-     */
+    /** The network cards of this machine: the cards, or why they cannot be listed. */
     public Reading<NetworkCards> cards() {
         return cards(new Deadline(Long.MAX_VALUE));
     }

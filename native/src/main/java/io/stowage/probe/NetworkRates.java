@@ -15,10 +15,9 @@ public record NetworkRates(Rate received, Rate sent) {
     /**
      * One direction, each figure by the second.
      *
-     * @param bytes of all packets
-     * @param packets all
+     * @param bytes  of all packets
      * @param errors broken ones, as a bad cable or plug causes them
-     * @param drops those for which there was no room, in the card or in the kernel
+     * @param drops  those for which there was no room, in the card or in the kernel
      */
     public record Rate(double bytes, double packets, double errors, double drops) {}
 
@@ -26,9 +25,7 @@ public record NetworkRates(Rate received, Rate sent) {
      * Compares two readings. Of a card that began to count anew in between, the rates are those of what it has counted
      * since, so no less than that was there.
      *
-     * @param earlier the first reading
      * @param later the second one of the same card
-     * @param elapsedNs the time between them
      * @return the rates, or that they are of different cards
      */
     public static Reading<NetworkRates> between(

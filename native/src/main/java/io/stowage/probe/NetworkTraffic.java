@@ -5,10 +5,9 @@ import io.stowage.probe.linux.NetworkLink;
 /**
  * What a network card counted in one direction since it is there.
  *
- * @param bytes of all packets
- * @param packets all
+ * @param bytes  of all packets
  * @param errors broken ones, as a bad cable or plug causes them
- * @param drops those for which there was no room, in the card or in the kernel
+ * @param drops  those for which there was no room, in the card or in the kernel
  */
 public record NetworkTraffic(long bytes, long packets, long errors, long drops) {
     static NetworkTraffic of(final NetworkLink.Counters counters) {

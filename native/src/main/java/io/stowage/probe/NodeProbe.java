@@ -32,11 +32,7 @@ public final class NodeProbe {
         network = new NetworkProbe(answerLimitNs);
     }
 
-    /**
-     * Probes the machine once.
-     *
-     * @return what it is made of
-     */
+    /** Probes the machine once. */
     public NodeReport probe() {
         final Deadline deadline = new Deadline(totalLimitNs);
         final Reading<Uname> uname = ReadingSource.readingOf(Uname::current);
@@ -53,38 +49,22 @@ public final class NodeProbe {
                 deadline.elapsedNs());
     }
 
-    /**
-     * The probe of the file systems alone.
-     *
-     * @return the one that {@link #probe} uses
-     */
+    /** The probe of the file systems alone: the one that {@link #probe} uses. */
     public FileSystemProbe fileSystems() {
         return fileSystems;
     }
 
-    /**
-     * The probe of the block devices alone.
-     *
-     * @return the one that {@link #probe} uses
-     */
+    /** The probe of the block devices alone: the one that {@link #probe} uses. */
     public BlockDeviceProbe blockDevices() {
         return blockDevices;
     }
 
-    /**
-     * The probe of the network cards alone.
-     *
-     * @return the one that {@link #probe} uses
-     */
+    /** The probe of the network cards alone: the one that {@link #probe} uses. */
     public NetworkProbe network() {
         return network;
     }
 
-    /**
-     * The probe of the processors alone.
-     *
-     * @return the one that {@link #probe} uses
-     */
+    /** The probe of the processors alone: the one that {@link #probe} uses. */
     public CpuProbe cpus() {
         return cpus;
     }
@@ -125,12 +105,7 @@ public final class NodeProbe {
         /** With all defaults: this machine. */
         public Context() {}
 
-        /**
-         * Where the kernel's trees are.
-         *
-         * @param value the trees
-         * @return this
-         */
+        /** Where the kernel's trees are. */
         public Context roots(final KernelRoots value) {
             roots = value;
             return this;
@@ -140,7 +115,6 @@ public final class NodeProbe {
          * How long to wait for each file system, device and network card.
          *
          * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
-         * @return this
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
@@ -151,7 +125,6 @@ public final class NodeProbe {
          * How long to wait for all of them together.
          *
          * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
-         * @return this
          */
         public Context totalLimitNs(final long ns) {
             totalLimitNs = ns;
@@ -161,7 +134,6 @@ public final class NodeProbe {
         /**
          * Checks the limits and makes the probe; the context cannot make another.
          *
-         * @return the probe
          * @throws IllegalArgumentException if a limit is out of bounds
          * @throws IllegalStateException if called twice
          */

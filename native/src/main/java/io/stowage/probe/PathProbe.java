@@ -78,11 +78,7 @@ public final class PathProbe implements AutoCloseable {
         return receive(nowNs) + send(nowNs);
     }
 
-    /**
-     * What is known of each path.
-     *
-     * @return in the order of the peers
-     */
+    /** What is known of each path. */
     public List<PathReport> reports() {
         return turns.stream()
                 .map(window -> window.report(readNs, answerLimitNs))
@@ -170,7 +166,6 @@ public final class PathProbe implements AutoCloseable {
          * Where the packets leave from, which decides on the network card.
          *
          * @param value an address of this machine; port 0 for any free one
-         * @return this
          */
         public Context localAddress(final InetSocketAddress value) {
             localAddress = value;
@@ -180,9 +175,7 @@ public final class PathProbe implements AutoCloseable {
         /**
          * How often each peer is asked.
          *
-         * @param ns nanoseconds between two packets to the same peer, from {@link #INTERVAL_NS_MIN} to
-         *     {@link #LIMIT_NS_MAX}
-         * @return this
+         * @param ns nanoseconds between two packets to the same peer, from {@link #INTERVAL_NS_MIN} to {@link #LIMIT_NS_MAX}
          */
         public Context intervalNs(final long ns) {
             intervalNs = ns;
@@ -193,7 +186,6 @@ public final class PathProbe implements AutoCloseable {
          * When a packet without an answer counts as lost.
          *
          * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
-         * @return this
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
@@ -204,7 +196,6 @@ public final class PathProbe implements AutoCloseable {
          * How many packets to each peer a report looks back on.
          *
          * @param count from 1 to {@link #WINDOW_COUNT_MAX}
-         * @return this
          */
         public Context windowCount(final int count) {
             windowCount = count;
@@ -214,7 +205,6 @@ public final class PathProbe implements AutoCloseable {
         /**
          * Checks the bounds and opens the socket.
          *
-         * @return the probe
          * @throws IOException if the local address is taken, or none of this machine
          * @throws IllegalArgumentException if something is out of bounds
          */

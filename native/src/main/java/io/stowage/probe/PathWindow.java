@@ -17,41 +17,24 @@ final class PathWindow {
     /** What was sent before was sent while the peer was away. */
     private long firstSequence;
 
-    /**
-     * An empty window.
-     *
-     * @param peer the other node
-     * @param packetCount how many packets it remembers
-     */
+    /** An empty window. */
     PathWindow(final InetSocketAddress peer, final int packetCount) {
         this.peer = peer;
         sentNs = new long[packetCount];
         roundTripNs = new long[packetCount];
     }
 
-    /**
-     * The other node.
-     *
-     * @return its address
-     */
+    /** The other node. */
     InetSocketAddress peer() {
         return peer;
     }
 
-    /**
-     * The number of the packet to be sent next.
-     *
-     * @return one more than of the packet before
-     */
+    /** The number of the packet to be sent next: one more than of the packet before. */
     long nextSequence() {
         return nextSequence;
     }
 
-    /**
-     * Remembers the next packet in place of the oldest.
-     *
-     * @param nowNs when it was sent
-     */
+    /** Remembers the next packet in place of the oldest. */
     void onSent(final long nowNs) {
         final int index = index(nextSequence);
         sentNs[index] = nowNs;
@@ -63,9 +46,7 @@ final class PathWindow {
      * Remembers the first answer to a packet that is still in the window. Also a late one: the path is slow then, but
      * loses nothing.
      *
-     * @param sequence of the packet
      * @param packetSentNs when it was sent, as the answer says
-     * @param nowNs when the answer was read
      */
     void onAnswer(final long sequence, final long packetSentNs, final long nowNs) {
         final int index = index(sequence);
@@ -94,9 +75,7 @@ final class PathWindow {
     /**
      * Sums it up.
      *
-     * @param readNs until when all answers were read
      * @param answerLimitNs how long an answer may take before its packet counts as lost
-     * @return the report
      */
     PathReport report(final long readNs, final long answerLimitNs) {
         final long oldest = Math.max(firstSequence, nextSequence - sentNs.length);

@@ -12,11 +12,7 @@ import java.util.List;
 final class PortableFileSystems {
     private PortableFileSystems() {}
 
-    /**
-     * The file systems of the JVM's roots ({@code /}, or the drives).
-     *
-     * @return one for each root that can be read
-     */
+    /** The file systems of the JVM's roots ({@code /}, or the drives): one for each root that can be read. */
     static List<FileSystemReport> mounted() {
         final List<FileSystemReport> reports = new ArrayList<>();
         for (final Path root : FileSystems.getDefault().getRootDirectories()) {

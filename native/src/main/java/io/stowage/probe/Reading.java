@@ -3,17 +3,12 @@ package io.stowage.probe;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * What a probe found: a value, or why there is none. Immutable.
- *
- * @param <T> the value's type
- */
+/** What a probe found: a value, or why there is none. Immutable. */
 public sealed interface Reading<T> {
     /**
      * A value that was read from this machine.
      *
      * @param value what was read
-     * @param <T> its type
      */
     record Measured<T>(T value) implements Reading<T> {}
 
@@ -25,33 +20,17 @@ public sealed interface Reading<T> {
      */
     record Unavailable<T>(String reason) implements Reading<T> {}
 
-    /**
-     * A reading with a value.
-     *
-     * @param value what was read
-     * @param <T> its type
-     * @return the reading
-     */
+    /** A reading with a value. */
     static <T> Reading<T> measured(final T value) {
         return new Measured<>(value);
     }
 
-    /**
-     * A reading without a value.
-     *
-     * @param reason one line for people
-     * @param <T> the type it would have had
-     * @return the reading
-     */
+    /** A reading without a value. */
     static <T> Reading<T> unavailable(final String reason) {
         return new Unavailable<>(reason);
     }
 
-    /**
-     * The value, if there is one.
-     *
-     * @return empty if the reading is {@link Unavailable}
-     */
+    /** The value, if there is one: empty if the reading is {@link Unavailable}. */
     default Optional<T> toOptional() {
         return switch (this) {
             case Measured<T>(T value) -> Optional.of(value);
@@ -59,11 +38,7 @@ public sealed interface Reading<T> {
         };
     }
 
-    /**
-     * The reason why there is no value.
-     *
-     * @return empty if the reading is {@link Measured}
-     */
+    /** The reason why there is no value: empty if the reading is {@link Measured}. */
     default Optional<String> whyUnavailable() {
         return switch (this) {
             case Measured<T> measured -> Optional.empty();
@@ -71,33 +46,17 @@ public sealed interface Reading<T> {
         };
     }
 
-    /**
-     * The value or another one.
-     *
-     * @param other for a reading without a value
-     * @return one of the two
-     */
+    /** The value or another one. */
     default T orElse(final T other) {
         return toOptional().orElse(other);
     }
 
-    /**
-     * This reading if it has a value, else another one.
-     *
-     * @param other for a reading without a value
-     * @return one of the two
-     */
+    /** This reading if it has a value, else another one. */
     default Reading<T> or(final Reading<T> other) {
         return this instanceof Measured ? this : other;
     }
 
-    /**
-     * A reading of something derived from this one's value.
-     *
-     * @param mapping from the value to the other
-     * @param <R> the other's type
-     * @return a reading with the other value, or with this one's reason
-     */
+    /** A reading of something derived from this one's value: a reading with the other value, or with this one's reason. */
     default <R> Reading<R> map(final Function<? super T, ? extends R> mapping) {
         return flatMap(value -> measured(mapping.apply(value)));
     }
@@ -106,7 +65,6 @@ public sealed interface Reading<T> {
      * A reading that depends on this one's value and may itself fail.
      *
      * @param mapping from the value to the other reading
-     * @param <R> the other's type
      * @return the other reading, or one with this one's reason
      */
     default <R> Reading<R> flatMap(final Function<? super T, Reading<R>> mapping) {

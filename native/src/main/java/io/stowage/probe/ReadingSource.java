@@ -7,28 +7,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/**
- * Something that measures and may fail; the bridge from exceptions to {@link Reading}s.
- *
- * @param <T> the value's type
- */
+/** Something that measures and may fail; the bridge from exceptions to {@link Reading}s. */
 @FunctionalInterface
 interface ReadingSource<T> {
     /**
      * Measures.
      *
-     * @return the value
      * @throws IOException with the reason why there is none
      */
     T read() throws IOException;
 
-    /**
-     * Measures, with failures as readings.
-     *
-     * @param source what to ask
-     * @param <T> the value's type
-     * @return the value or the failure's reason
-     */
+    /** Measures, with failures as readings. */
     static <T> Reading<T> readingOf(final ReadingSource<T> source) {
         try {
             return Reading.measured(source.read());
@@ -37,12 +26,7 @@ interface ReadingSource<T> {
         }
     }
 
-    /**
-     * One line for an exception; the JDK's own often hold nothing but a path.
-     *
-     * @param failure what was thrown
-     * @return the line
-     */
+    /** One line for an exception; the JDK's own often hold nothing but a path. */
     static String reasonOf(final IOException failure) {
         return switch (failure) {
             case UnsupportedSystemException e -> String.valueOf(e.getMessage());

@@ -24,7 +24,6 @@ final class SysfsBlockDevice {
     /**
      * For one device.
      *
-     * @param roots where the kernel's trees are
      * @param folder the device's, as in {@code /sys/block/sda}
      */
     SysfsBlockDevice(final KernelRoots roots, final Path folder) {
@@ -34,11 +33,7 @@ final class SysfsBlockDevice {
         name = String.valueOf(folder.getFileName());
     }
 
-    /**
-     * The device's node.
-     *
-     * @return its path; the kernel writes a name's slash as {@code !}
-     */
+    /** The device's node: its path; the kernel writes a name's slash as {@code !}. */
     Path node() {
         return roots.dev().resolve(name.replace('!', '/'));
     }
@@ -52,12 +47,7 @@ final class SysfsBlockDevice {
         return isVirtual() && sizeBytes().orElse(1L) == 0;
     }
 
-    /**
-     * All that sysfs says, with the device's own answers.
-     *
-     * @param geometry of the ioctls
-     * @return the report
-     */
+    /** All that sysfs says, with the device's own answers. */
     BlockDeviceReport report(final Reading<Geometry> geometry) {
         return new BlockDeviceReport(
                 name,

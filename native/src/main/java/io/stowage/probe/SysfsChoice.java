@@ -6,12 +6,7 @@ import java.nio.file.Path;
 final class SysfsChoice {
     private SysfsChoice() {}
 
-    /**
-     * The choice in force.
-     *
-     * @param file of sysfs
-     * @return what is in brackets, or the only word there, or why there is neither
-     */
+    /** The choice in force: what is in brackets, or the only word there, or why there is neither. */
     static Reading<String> of(final Path file) {
         return KernelText.text(file).flatMap(text -> {
             final int open = text.indexOf('[');

@@ -8,11 +8,7 @@ import java.util.List;
 final class ProbeProgram {
     private ProbeProgram() {}
 
-    /**
-     * Probes and prints.
-     *
-     * @param arguments a directory to measure
-     */
+    /** Probes and prints. */
     @SuppressWarnings("SystemOut") // A program's output is how its parent sees what it found.
     public static void main(final String[] arguments) {
         final Path directory = Path.of(arguments[0]);

@@ -70,11 +70,7 @@ public final class CrowdedDriver implements AutoCloseable {
         return driver;
     }
 
-    /**
-     * The driver itself.
-     *
-     * @return running until this is closed.
-     */
+    /** The driver itself: running until this is closed. */
     public MediaDriver driver() {
         return driver;
     }

@@ -21,7 +21,6 @@ public final class DirectoryOwner {
     /**
      * Refuses a directory that no server may go on with.
      *
-     * @param directory of a server that stands alone.
      * @throws ServerException that names the way.
      */
     static void requireServer(final Path directory) {
@@ -37,7 +36,6 @@ public final class DirectoryOwner {
     /**
      * Refuses a directory that no member may go on with.
      *
-     * @param directory of a member.
      * @throws ServerException that names the way.
      */
     public static void requireMember(final Path directory) {
@@ -65,22 +63,12 @@ public final class DirectoryOwner {
         }
     }
 
-    /**
-     * Whether a member, or a backup of a cluster, has its state there.
-     *
-     * @param directory to look into.
-     * @return true where a log of the cluster is known.
-     */
+    /** Whether a member, or a backup of a cluster, has its state there: true where a log of the cluster is known. */
     public static boolean hasClusterState(final Path directory) {
         return Files.exists(directory.resolve("cluster").resolve("recording.log"));
     }
 
-    /**
-     * Whether a server that stands alone, or the journal of a member, has its state there.
-     *
-     * @param directory to look into.
-     * @return true where there is a journal or a snapshot.
-     */
+    /** Whether a server that stands alone, or the journal of a member, has its state there: true where there is a journal or a snapshot. */
     public static boolean hasServerState(final Path directory) {
         return Files.exists(directory.resolve("journal")) || Files.exists(directory.resolve("snapshots"));
     }
@@ -89,7 +77,6 @@ public final class DirectoryOwner {
      * Notes that others go on with the state.
      *
      * @param directory whose state was copied; nothing else of it changes.
-     * @param to        where it went, for people.
      * @throws IOException if it cannot be written.
      */
     public static void giveAway(final Path directory, final String to) throws IOException {

@@ -26,11 +26,7 @@ public final class DriverClock extends CachedEpochClock {
     private final NanoClock nanoClock;
     private long updatedNs;
 
-    /**
-     * Of a driver that is to be started.
-     *
-     * @param aeronDirectory of the driver.
-     */
+    /** Of a driver that is to be started. */
     public DriverClock(final String aeronDirectory) {
         this(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), SystemNanoClock.INSTANCE);
     }

@@ -19,8 +19,6 @@ public final class DurableFiles {
      * Writes a text in UTF-8, and makes it and the name of the file durable. A file that is there is written over: whoever must never see
      * half of it calls {@link #replace}.
      *
-     * @param file     to write.
-     * @param text     of it.
      * @param creation {@code CREATE}: whether it is there or not; {@code CREATE_NEW}: it must not be there.
      * @throws IOException if that fails.
      */
@@ -41,8 +39,6 @@ public final class DurableFiles {
      * Puts a text in UTF-8 in place of what a file says, durably. It is written whole beside the file and renamed: nobody finds half of it,
      * and where it fails the one before is still there.
      *
-     * @param file to replace, there or not.
-     * @param text of it.
      * @throws IOException if that fails.
      */
     public static void replace(final Path file, final CharSequence text) throws IOException {
@@ -55,7 +51,6 @@ public final class DurableFiles {
     /**
      * Makes the names in a folder durable: a new or renamed file is not, before its folder was forced.
      *
-     * @param folder to force.
      * @throws IOException if that fails.
      */
     public static void forceFolder(final Path folder) throws IOException {

@@ -50,10 +50,6 @@ public final class EmbeddedDriver implements AutoCloseable {
     /**
      * Starts a driver for as many sessions as may be open, which it lets live through a silence of the network as long as they may be silent themselves.
      *
-     * @param media        concluded settings.
-     * @param sessions     that it carries.
-     * @param errorHandler of the driver.
-     * @param adjust       changes what follows from the settings.
      * @return the driver, to be closed by the caller.
      * @throws ServerException if it cannot be started.
      */
@@ -75,9 +71,6 @@ public final class EmbeddedDriver implements AutoCloseable {
     /**
      * Starts a driver.
      *
-     * @param media        concluded settings.
-     * @param errorHandler of the driver.
-     * @param adjust       changes what follows from the settings.
      * @return the driver, to be closed by the caller.
      * @throws ServerException if it cannot be started.
      */

@@ -17,20 +17,12 @@ public final class ErrorRelay implements ErrorHandler {
         this.second = second;
     }
 
-    /**
-     * From now on errors are counted there too.
-     *
-     * @param opened error log.
-     */
+    /** From now on errors are counted there too. */
     public void log(final ServerErrorLog opened) {
         log = opened;
     }
 
-    /**
-     * How many there were.
-     *
-     * @return errors since the log was opened, distinct or not.
-     */
+    /** How many there were: errors since the log was opened, distinct or not. */
     public long count() {
         final ServerErrorLog current = log;
         return current == null ? 0 : current.count();

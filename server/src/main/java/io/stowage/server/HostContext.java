@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settings that a server and a member of a cluster share. Fluent; concluded once, by who launches it. Not thread-safe. What belongs to
  * sessions, channels and journal stands in contexts of their own: {@link #sessions()}, {@link #media()}, {@link #journal()}.
- *
- * @param <C> the context itself.
  */
 public abstract class HostContext<C extends HostContext<C>> {
     /** Default of {@link #maxCommandBytes(int)}. */
@@ -70,19 +68,12 @@ public abstract class HostContext<C extends HostContext<C>> {
     /**
      * Settings of the journal, to be changed there: sync level, lengths of files, free space. Its directory, clock and error handler are
      * those of the host, and so is the sync level of a member.
-     *
-     * @return the journal's context.
      */
     public Journal.Context journal() {
         return journal;
     }
 
-    /**
-     * Journal, snapshots, lock and error log. Created if it is not there.
-     *
-     * @param value path of the directory.
-     * @return this.
-     */
+    /** Journal, snapshots, lock and error log. Created if it is not there. */
     public C directory(final Path value) {
         requireNotConcluded();
         directory = value;
@@ -94,12 +85,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         return Objects.requireNonNull(directory, "directory is not set");
     }
 
-    /**
-     * How much the engine holds; the same on all members of a cluster. Memory is taken for it at start.
-     *
-     * @param value limits.
-     * @return this.
-     */
+    /** How much the engine holds; the same on all members of a cluster. Memory is taken for it at start. */
     public C limits(final Limits value) {
         requireNotConcluded();
         limits = value;
@@ -115,7 +101,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Longest command; a longer one is refused as malformed. The same on all members of a cluster.
      *
      * @param value bytes.
-     * @return this.
      */
     public C maxCommandBytes(final int value) {
         requireNotConcluded();
@@ -132,7 +117,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Time between the entries by which the log keeps time.
      *
      * @param value milliseconds.
-     * @return this.
      */
     public C tickIntervalMs(final long value) {
         requireNotConcluded();
@@ -145,12 +129,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         return tickIntervalMs;
     }
 
-    /**
-     * How often a snapshot is made from the journal, and what is kept of snapshots and journal.
-     *
-     * @param value settings.
-     * @return this.
-     */
+    /** How often a snapshot is made from the journal, and what is kept of snapshots and journal. */
     public C snapshots(final SnapshotSettings value) {
         requireNotConcluded();
         snapshots = value;
@@ -166,7 +145,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Secrets of the roles, as {@link SessionContext#secrets(Secrets)}.
      *
      * @param value secrets, or {@link Secrets#NONE}.
-     * @return this.
      */
     public C secrets(final Secrets value) {
         sessions.secrets(value);
@@ -177,7 +155,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * What the host takes of its machine for itself: the thread that applies the log is pinned, also one that drives the loop by an invoker.
      *
      * @param value CPUs of that thread, and whether memory is locked.
-     * @return this.
      */
     public C machine(final MachineSettings value) {
         requireNotConcluded();
@@ -192,9 +169,6 @@ public abstract class HostContext<C extends HostContext<C>> {
 
     /**
      * Whether newer rules than those in force are agreed to. A server raises its level at start, a cluster once all members agree.
-     *
-     * @param value to agree or not.
-     * @return this.
      */
     public C upgradePolicy(final UpgradePolicy value) {
         requireNotConcluded();
@@ -207,12 +181,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         return upgradePolicy;
     }
 
-    /**
-     * What all threads do when there is nothing to do, by name.
-     *
-     * @param kind of the strategies.
-     * @return this.
-     */
+    /** What all threads do when there is nothing to do, by name. */
     public C idleStrategy(final IdleStrategyKind kind) {
         media.idleStrategySupplier(kind::create);
         return idleStrategySupplier(kind::create);
@@ -222,7 +191,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * What the host's own threads do when there is nothing to do.
      *
      * @param value makes the strategy; back-off by default.
-     * @return this.
      */
     public C idleStrategySupplier(final Supplier<IdleStrategy> value) {
         requireNotConcluded();
@@ -239,7 +207,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Told about errors that do not stop the host, beside the error log in the directory, which counts distinct ones.
      *
      * @param value handler that may be called from any thread, or null.
-     * @return this.
      */
     public C errorHandler(final @Nullable ErrorHandler value) {
         requireNotConcluded();
@@ -257,7 +224,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * where Aeron Cluster itself gave up the error log has the reason.
      *
      * @param value hook; must not close the host itself.
-     * @return this.
      */
     public C terminationHook(final Runnable value) {
         requireNotConcluded();
@@ -274,7 +240,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Where the host tells of itself over HTTP: metrics, health, readiness.
      *
      * @param value null: nowhere.
-     * @return this.
      */
     public C admin(final @Nullable AdminSettings value) {
         requireNotConcluded();
@@ -295,11 +260,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         require(tickIntervalMs > 0, "tickIntervalMs must be positive: " + tickIntervalMs);
     }
 
-    /**
-     * The longest command that fits into a batch of the journal.
-     *
-     * @return bytes.
-     */
+    /** The longest command that fits into a batch of the journal, bytes. */
     protected final int longestCommandOfBatch() {
         return journal.maxBatchBytes()
                 - JournalLayout.BATCH_HEADER_LENGTH
@@ -311,7 +272,6 @@ public abstract class HostContext<C extends HostContext<C>> {
      * Checks {@link #maxCommandBytes}.
      *
      * @param longest that fits, bytes.
-     * @param where   it has to fit.
      */
     protected final void checkCommandLength(final int longest, final String where) {
         require(
@@ -330,8 +290,6 @@ public abstract class HostContext<C extends HostContext<C>> {
     /**
      * What has to hold of the settings.
      *
-     * @param condition to hold.
-     * @param message   if it does not.
      * @throws ServerException if it does not.
      */
     public static void require(final boolean condition, final String message) {

@@ -59,23 +59,12 @@ public final class HostEntryFrames {
     /** Holds no frame yet. */
     public HostEntryFrames() {}
 
-    /**
-     * Where frames are encoded.
-     *
-     * @return the one buffer.
-     */
+    /** Where frames are encoded. */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * The first entry of a log.
-     *
-     * @param clusterHigh high half of the cluster UUID.
-     * @param clusterLow  low half.
-     * @param seed        of the generator that varies placement.
-     * @return length of the frame, bytes.
-     */
+    /** The first entry of a log: length of the frame, bytes. */
     public int clusterStart(final long clusterHigh, final long clusterLow, final long seed) {
         writeHeader(ClusterStartEncoder.TEMPLATE_ID, START_BLOCK_LENGTH);
         start.wrap(buffer, HEADER_LENGTH)
@@ -101,12 +90,7 @@ public final class HostEntryFrames {
         return HEADER_LENGTH + afresh.encodedLength();
     }
 
-    /**
-     * Time passes.
-     *
-     * @param sequence of the tick.
-     * @return length of the frame, bytes.
-     */
+    /** Time passes: length of the frame, bytes. */
     public int tick(final long sequence) {
         writeHeader(TickEncoder.TEMPLATE_ID, TICK_BLOCK_LENGTH);
         tick.wrap(buffer, HEADER_LENGTH).sequence(sequence);
@@ -116,8 +100,7 @@ public final class HostEntryFrames {
     /**
      * The log is decided by other rules from here on. The message is of the schema's second version.
      *
-     * @param level   of {@link io.stowage.engine.state.RulesLevel}.
-     * @param release first version that knows it.
+     * @param level of {@link io.stowage.engine.state.RulesLevel}.
      * @return length of the frame, bytes.
      */
     public int raiseLevel(final int level, final int release) {
@@ -143,7 +126,6 @@ public final class HostEntryFrames {
      * Chunks were heard. Written by a server that stands alone, in the schema that it has.
      *
      * @param words with a bit for each row of a chunk.
-     * @param count of words that count.
      * @return length of the frame, bytes.
      */
     public int chunksHeard(final long[] words, final int count) {
@@ -155,12 +137,7 @@ public final class HostEntryFrames {
         return HEADER_LENGTH + chunksHeard.encodedLength();
     }
 
-    /**
-     * Longest frame of {@link #chunksHeard}.
-     *
-     * @param chunks that there may be.
-     * @return bytes.
-     */
+    /** Longest frame of {@link #chunksHeard}, bytes. */
     public static int chunksHeardLength(final int chunks) {
         return HEADER_LENGTH
                 + ChunksHeardEncoder.BLOCK_LENGTH

@@ -28,7 +28,6 @@ public enum IdleStrategyKind {
      * A strategy by its name.
      *
      * @param name backoff, yield, spin, none or sleep; case does not matter.
-     * @return the strategy.
      * @throws ServerException if there is none of that name.
      */
     public static IdleStrategyKind of(final String name) {
@@ -41,11 +40,7 @@ public enum IdleStrategyKind {
                 "there is no idle strategy '" + name + "'; choose backoff, yield, spin, none or sleep");
     }
 
-    /**
-     * A new strategy of this kind; each thread needs its own.
-     *
-     * @return the strategy.
-     */
+    /** A new strategy of this kind; each thread needs its own. */
     public IdleStrategy create() {
         return switch (this) {
             case BACKOFF -> new QuietIdleStrategy();

@@ -19,12 +19,7 @@ public final class LimitsFile {
 
     private LimitsFile() {}
 
-    /**
-     * Where it stands.
-     *
-     * @param directory of the server.
-     * @return the file, there or not; its lines are keys of the configuration file with their values.
-     */
+    /** Where it stands: the file, there or not; its lines are keys of the configuration file with their values. */
     public static Path of(final Path directory) {
         return directory.resolve(NAME);
     }
@@ -32,7 +27,6 @@ public final class LimitsFile {
     /**
      * Reads it.
      *
-     * @param directory of the server.
      * @return the limits; null if no server has written any.
      * @throws ServerException if the file is there and cannot be used.
      */
@@ -68,8 +62,6 @@ public final class LimitsFile {
     /**
      * Writes it, unless it says the same already.
      *
-     * @param directory of the server, locked.
-     * @param limits    of its engine.
      * @throws ServerException if it cannot be written.
      */
     public static void keep(final Path directory, final Limits limits) {

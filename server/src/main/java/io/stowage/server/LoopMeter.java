@@ -25,12 +25,7 @@ public final class LoopMeter {
     private long applyTimeNs;
     private long longestApplyNs;
 
-    /**
-     * Nothing measured yet.
-     *
-     * @param clock      to look at.
-     * @param batchTimes told how long each batch took.
-     */
+    /** Nothing measured yet. */
     public LoopMeter(final NanoClock clock, final LatencyHistogram batchTimes) {
         this.clock = clock;
         this.batchTimes = batchTimes;
@@ -68,8 +63,6 @@ public final class LoopMeter {
     /**
      * It is applied, and its replies are handed over.
      *
-     * @param commands in the batch.
-     * @param requests in it, commands and queries.
      * @param position of the log behind it, bytes.
      */
     public void applied(final int commands, final int requests, final long position) {
@@ -92,20 +85,12 @@ public final class LoopMeter {
         }
     }
 
-    /**
-     * Queries that were answered.
-     *
-     * @return how many.
-     */
+    /** Queries that were answered. */
     long queryCount() {
         return queryCount;
     }
 
-    /**
-     * Publishes the figures so far, but for the queries: a member counts them elsewhere.
-     *
-     * @param counters to set.
-     */
+    /** Publishes the figures so far, but for the queries: a member counts them elsewhere. */
     public void publish(final ServerCounters counters) {
         counters.set(ServerCounter.COMMANDS, commandCount);
         counters.set(ServerCounter.BATCHES, batchCount);

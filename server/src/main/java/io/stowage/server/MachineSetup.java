@@ -18,20 +18,12 @@ public final class MachineSetup {
 
     private final MachineSettings settings;
 
-    /**
-     * Does nothing yet.
-     *
-     * @param settings what to take of the machine.
-     */
+    /** Does nothing yet. */
     public MachineSetup(final MachineSettings settings) {
         this.settings = settings;
     }
 
-    /**
-     * Keeps the tables from being swapped out, if that is wanted; to be called once they are loaded.
-     *
-     * @param engine whose tables they are.
-     */
+    /** Keeps the tables from being swapped out, if that is wanted; to be called once they are loaded. */
     public void lockMemory(final Engine engine) {
         if (!settings.lockMemory()) {
             return;

@@ -66,7 +66,6 @@ public final class MediaContext {
      * has its own; for a driver that runs already, Aeron's default.
      *
      * @param value path, on a memory file system at best.
-     * @return this.
      */
     public MediaContext aeronDirectoryName(final String value) {
         requireNotConcluded();
@@ -83,7 +82,6 @@ public final class MediaContext {
      * Whether the server brings its own media driver, which is the default, or uses one that runs already.
      *
      * @param value true for its own.
-     * @return this.
      */
     public MediaContext useEmbeddedDriver(final boolean value) {
         requireNotConcluded();
@@ -100,7 +98,6 @@ public final class MediaContext {
      * Threads of the embedded driver. With INVOKER the server's loop runs it.
      *
      * @param value mode; SHARED by default.
-     * @return this.
      */
     public MediaContext threadingMode(final ThreadingMode value) {
         requireNotConcluded();
@@ -117,7 +114,6 @@ public final class MediaContext {
      * What the embedded driver's threads do when there is nothing to do.
      *
      * @param value makes one strategy a thread; back-off by default.
-     * @return this.
      */
     public MediaContext idleStrategySupplier(final Supplier<IdleStrategy> value) {
         requireNotConcluded();
@@ -134,7 +130,6 @@ public final class MediaContext {
      * Where the server listens for UDP, beside {@code aeron:ipc}.
      *
      * @param value host:port; port 0 for any that is free; empty for IPC only.
-     * @return this.
      */
     public MediaContext endpoint(final String value) {
         requireNotConcluded();
@@ -152,7 +147,6 @@ public final class MediaContext {
      * longest command is an eighth of it.
      *
      * @param value bytes, a power of two.
-     * @return this.
      */
     public MediaContext termBufferLength(final int value) {
         requireNotConcluded();
@@ -169,7 +163,6 @@ public final class MediaContext {
      * Silence after which the embedded driver and its clients take each other for dead. Raise it where processes are paused long.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public MediaContext livenessTimeoutNs(final long value) {
         requireNotConcluded();
@@ -185,8 +178,6 @@ public final class MediaContext {
     /**
      * Checks the settings; they may not be changed afterwards.
      *
-     * @param directory of the server.
-     * @return this.
      * @throws ServerException if they do not fit together, naming them.
      */
     public MediaContext conclude(final Path directory) {

@@ -16,7 +16,6 @@ public final class MediaDriverProcess {
      * Whether it runs. A killed driver leaves its directory behind and looks alive by its heartbeat for a while; its process tells at
      * once.
      *
-     * @param aeronDirectory of the driver.
      * @return true if it does.
      */
     public static boolean isAlive(final String aeronDirectory) {

@@ -22,8 +22,6 @@ public final class OwnerOnly {
     /**
      * Makes a folder, and those around it that are missing, for its owner alone. One that is there stays as it is.
      *
-     * @param folder to make.
-     * @return the folder.
      * @throws IOException if it cannot be made.
      */
     public static Path createFolder(final Path folder) throws IOException {
@@ -46,7 +44,6 @@ public final class OwnerOnly {
     /**
      * What to tell whoever runs a server on a folder that others may look into, as version 0.1 made them.
      *
-     * @param folder of the server.
      * @return a line; none where all is well.
      */
     public static List<String> warnings(final Path folder) {

@@ -19,7 +19,6 @@ public final class PeriodicTask {
     /**
      * Not started yet.
      *
-     * @param threadName   of its thread.
      * @param intervalMs   from the end of one run to the next, and before the first.
      * @param task         to be run; it may pause and end itself.
      * @param errorHandler told what the task throws, on its thread; may end it.
@@ -49,21 +48,12 @@ public final class PeriodicTask {
         wake();
     }
 
-    /**
-     * Whether the task has to come to an end.
-     *
-     * @return true once it was ended or closed.
-     */
+    /** Whether the task has to come to an end: true once it was ended or closed. */
     public boolean isEnded() {
         return isEnded;
     }
 
-    /**
-     * Sleeps, by the task itself, until it is woken or the time is over.
-     *
-     * @param timeoutMs to sleep.
-     * @return false where the task has to come to an end.
-     */
+    /** Sleeps, by the task itself, until it is woken or the time is over: false where the task has to come to an end. */
     public boolean pause(final long timeoutMs) {
         try {
             if (!isEnded && wakeUps.tryAcquire(timeoutMs, TimeUnit.MILLISECONDS)) {

@@ -15,19 +15,13 @@ public final class ResourceStack {
      * Keeps a resource until it is closed here.
      *
      * @param resource to be closed.
-     * @param <T>      its type.
-     * @return the resource.
      */
     public <T extends AutoCloseable> T keep(final T resource) {
         resources.push(resource);
         return resource;
     }
 
-    /**
-     * Whether nothing is open.
-     *
-     * @return true before the first is kept, and once all are closed.
-     */
+    /** Whether nothing is open: true before the first is kept, and once all are closed. */
     public boolean isEmpty() {
         return resources.isEmpty();
     }

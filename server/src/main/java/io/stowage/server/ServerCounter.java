@@ -159,20 +159,12 @@ public enum ServerCounter implements Metric {
         this.description = description;
     }
 
-    /**
-     * The type by which Aeron's tools tell counters apart.
-     *
-     * @return 1000 or more.
-     */
+    /** The type by which Aeron's tools tell counters apart: 1000 or more. */
     public int typeId() {
         return typeId;
     }
 
-    /**
-     * Its label in AeronStat.
-     *
-     * @return "stowage: " and its name.
-     */
+    /** Its label in AeronStat: "stowage: " and its name. */
     public String label() {
         return "stowage: " + label;
     }

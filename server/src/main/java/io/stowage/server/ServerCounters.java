@@ -14,42 +14,24 @@ public final class ServerCounters {
     private final AtomicCounter[] counters = new AtomicCounter[ALL.length];
     private final AtomicLongArray values = new AtomicLongArray(ALL.length);
 
-    /**
-     * Allocates all counters.
-     *
-     * @param aeron client that they belong to.
-     */
+    /** Allocates all counters. */
     public ServerCounters(final Aeron aeron) {
         for (final ServerCounter counter : ALL) {
             counters[counter.ordinal()] = aeron.addCounter(counter.typeId(), counter.label());
         }
     }
 
-    /**
-     * Counts one more.
-     *
-     * @param counter that counts.
-     */
+    /** Counts one more. */
     public void increment(final ServerCounter counter) {
         set(counter, get(counter) + 1);
     }
 
-    /**
-     * Reads a counter.
-     *
-     * @param counter to read.
-     * @return its value.
-     */
+    /** Reads a counter. */
     public long get(final ServerCounter counter) {
         return values.getAcquire(counter.ordinal());
     }
 
-    /**
-     * Sets a counter.
-     *
-     * @param counter to set.
-     * @param value   of it.
-     */
+    /** Sets a counter. */
     public void set(final ServerCounter counter, final long value) {
         values.setRelease(counter.ordinal(), value);
         counters[counter.ordinal()].setRelease(value);

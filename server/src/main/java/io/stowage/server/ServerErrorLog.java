@@ -48,7 +48,6 @@ public final class ServerErrorLog implements AutoCloseable {
      * Opens a new log, and keeps the one of the run before.
      *
      * @param directory of the server, which the caller owns.
-     * @param clock     of the times in it.
      * @return the log, to be closed by the caller.
      * @throws ServerException if the file cannot be made.
      */
@@ -66,13 +65,7 @@ public final class ServerErrorLog implements AutoCloseable {
                 mapped, new LoggingErrorHandler(new DistinctErrorLog(new UnsafeBuffer(mapped), clock)));
     }
 
-    /**
-     * Reads the errors of a server, running or not.
-     *
-     * @param directory of the server.
-     * @param consumer  told about each distinct error.
-     * @return how many distinct errors there are.
-     */
+    /** Reads the errors of a server, running or not. */
     public static int read(final Path directory, final ErrorConsumer consumer) {
         return read(directory, FILE, consumer);
     }
@@ -80,10 +73,7 @@ public final class ServerErrorLog implements AutoCloseable {
     /**
      * Reads the errors of a server, running or not.
      *
-     * @param directory of the server.
-     * @param name      {@link #FILE} or {@link #PREVIOUS_FILE}.
-     * @param consumer  told about each distinct error.
-     * @return how many distinct errors there are.
+     * @param name {@link #FILE} or {@link #PREVIOUS_FILE}.
      */
     public static int read(final Path directory, final String name, final ErrorConsumer consumer) {
         final Path file = directory.resolve(name);

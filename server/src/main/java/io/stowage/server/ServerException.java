@@ -21,7 +21,6 @@ public class ServerException extends RuntimeException {
      * With a cause, for the error log.
      *
      * @param message one line: what is wrong, and what to do.
-     * @param cause   behind it.
      */
     public ServerException(final String message, final @Nullable Throwable cause) {
         super(message, cause);

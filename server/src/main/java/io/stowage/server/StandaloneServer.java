@@ -41,29 +41,17 @@ public final class StandaloneServer implements AutoCloseable {
         return new StandaloneServer(ServerAssembly.start(context.conclude()));
     }
 
-    /**
-     * The settings of this server.
-     *
-     * @return concluded context.
-     */
+    /** The settings of this server. */
     public Context context() {
         return assembly.context();
     }
 
-    /**
-     * The cluster that this server is, fixed or generated at its first start.
-     *
-     * @return its UUID.
-     */
+    /** The cluster that this server is, fixed or generated at its first start. */
     public UUID clusterId() {
         return assembly.clusterId();
     }
 
-    /**
-     * Where clients of other processes reach it.
-     *
-     * @return host:port with the port that was bound; null where it serves IPC only.
-     */
+    /** Where clients of other processes reach it: host:port with the port that was bound; null where it serves IPC only. */
     public @Nullable String endpoint() {
         return assembly.endpoint();
     }
@@ -77,29 +65,17 @@ public final class StandaloneServer implements AutoCloseable {
         return assembly.datagramPort();
     }
 
-    /**
-     * Where metrics, health and readiness are served.
-     *
-     * @return as in {@code http://localhost:5707}; null: nowhere.
-     */
+    /** Where metrics, health and readiness are served: as in {@code http://localhost:5707}; null: nowhere. */
     public @Nullable String adminUrl() {
         return assembly.adminUrl();
     }
 
-    /**
-     * How long the log is.
-     *
-     * @return position of the newest entry, bytes; a moment old.
-     */
+    /** How long the log is: position of the newest entry, bytes; a moment old. */
     public long journalPosition() {
         return assembly.journalPosition();
     }
 
-    /**
-     * Where clients of this machine find the media driver.
-     *
-     * @return directory of the driver.
-     */
+    /** Where clients of this machine find the media driver. */
     public String aeronDirectoryName() {
         return assembly.context().media().aeronDirectoryName();
     }
@@ -113,11 +89,7 @@ public final class StandaloneServer implements AutoCloseable {
         return assembly.isRunning();
     }
 
-    /**
-     * Why the loop ended by itself.
-     *
-     * @return what went wrong, or null.
-     */
+    /** Why the loop ended by itself: what went wrong, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();
     }
@@ -131,11 +103,7 @@ public final class StandaloneServer implements AutoCloseable {
         return assembly.invoker();
     }
 
-    /**
-     * Where it stood when it stopped.
-     *
-     * @return the summary; null before {@link #close()}.
-     */
+    /** Where it stood when it stopped: the summary; null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
         return assembly.summary();
     }
@@ -149,9 +117,7 @@ public final class StandaloneServer implements AutoCloseable {
         assembly.close();
     }
 
-    /**
-     * Settings of a server; concluded by {@link #launch}.
-     */
+    /** Settings of a server; concluded by {@link #launch}. */
     public static final class Context extends HostContext<Context> {
         /** Default of {@link #maxBatchCommands(int)}. */
         public static final int MAX_BATCH_COMMANDS_DEFAULT = 1_024;
@@ -185,7 +151,6 @@ public final class StandaloneServer implements AutoCloseable {
          * Where the server listens for UDP, as {@link MediaContext#endpoint(String)}.
          *
          * @param value host:port; port 0 for any that is free; empty for IPC only.
-         * @return this.
          */
         public Context endpoint(final String value) {
             media().endpoint(value);
@@ -196,7 +161,6 @@ public final class StandaloneServer implements AutoCloseable {
          * Port on which chunks may speak in plain datagrams, on the host of the endpoint: thousands of them cost a row each, and no streams.
          *
          * @param value port; 0: any that is free; {@link #NO_DATAGRAMS}: none.
-         * @return this.
          */
         public Context datagramPort(final int value) {
             requireNotConcluded();
@@ -214,7 +178,6 @@ public final class StandaloneServer implements AutoCloseable {
          * a new cluster.
          *
          * @param value UUID, or null.
-         * @return this.
          */
         public Context clusterId(final @Nullable UUID value) {
             requireNotConcluded();
@@ -227,7 +190,6 @@ public final class StandaloneServer implements AutoCloseable {
          * these extent managers has reported or was removed.
          *
          * @param extentManagers ids; none: the cluster is new, or the directory has its state.
-         * @return this.
          */
         public Context startAfresh(final int... extentManagers) {
             requireNotConcluded();
@@ -244,12 +206,7 @@ public final class StandaloneServer implements AutoCloseable {
             return clusterId;
         }
 
-        /**
-         * Commands and queries that one turn of the loop takes at most.
-         *
-         * @param value count.
-         * @return this.
-         */
+        /** Commands and queries that one turn of the loop takes at most. */
         public Context maxBatchCommands(final int value) {
             requireNotConcluded();
             maxBatchCommands = value;
@@ -265,7 +222,6 @@ public final class StandaloneServer implements AutoCloseable {
          * Whether the caller runs the loop by {@link StandaloneServer#invoker()}, instead of a thread of the server.
          *
          * @param value true to invoke it yourself.
-         * @return this.
          */
         public Context useAgentInvoker(final boolean value) {
             requireNotConcluded();
@@ -278,12 +234,7 @@ public final class StandaloneServer implements AutoCloseable {
             return useAgentInvoker;
         }
 
-        /**
-         * Told how far the replay at start has come.
-         *
-         * @param value listener.
-         * @return this.
-         */
+        /** Told how far the replay at start has come. */
         public Context replayProgress(final ReplayProgress value) {
             requireNotConcluded();
             replayProgress = value;
@@ -299,7 +250,6 @@ public final class StandaloneServer implements AutoCloseable {
          * Time of log entries.
          *
          * @param value clock, milliseconds since 1970.
-         * @return this.
          */
         public Context epochClock(final EpochClock value) {
             requireNotConcluded();
@@ -316,7 +266,6 @@ public final class StandaloneServer implements AutoCloseable {
          * Time of sessions and ticks.
          *
          * @param value clock, nanoseconds.
-         * @return this.
          */
         public Context nanoClock(final NanoClock value) {
             requireNotConcluded();
@@ -332,7 +281,6 @@ public final class StandaloneServer implements AutoCloseable {
         /**
          * Checks the settings; they may not be changed afterwards.
          *
-         * @return this.
          * @throws ServerException if they do not fit together, naming them.
          */
         public Context conclude() {

@@ -36,11 +36,7 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
     private static final Path PROC = Path.of("/proc");
     private static final String OPEN_FILES = "Max open files";
 
-    /**
-     * Those of this process.
-     *
-     * @return limits.
-     */
+    /** Those of this process. */
     public static SystemLimits read() {
         return read(PROC);
     }
@@ -57,12 +53,7 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
                 number(text(proc.resolve("sys/net/core/rmem_max"))));
     }
 
-    /**
-     * Which of them are too low for as many sessions as may be open.
-     *
-     * @param sessions settings.
-     * @return a sentence for each, with the command that raises it.
-     */
+    /** Which of them are too low for as many sessions as may be open: a sentence for each, with the command that raises it. */
     public List<String> warnings(final SessionContext sessions) {
         final List<String> warnings = new ArrayList<>();
         final String what = " for " + sessions.maxSessions() + " sessions (session.max-sessions)";

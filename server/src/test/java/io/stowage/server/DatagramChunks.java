@@ -27,13 +27,7 @@ public final class DatagramChunks implements AutoCloseable {
     /** None yet. */
     public DatagramChunks() {}
 
-    /**
-     * One more.
-     *
-     * @param channel where it speaks.
-     * @param secret  that it knows.
-     * @return its client, which is polled here.
-     */
+    /** One more. */
     public ChunkClient add(final String channel, final byte[] secret) {
         final int number = clients.size();
         final ChunkClient client = ChunkClient.asyncConnect(new ChunkClient.Context()
@@ -62,11 +56,7 @@ public final class DatagramChunks implements AutoCloseable {
         await(() -> acked.cardinality() == clients.size());
     }
 
-    /**
-     * Polls all until something is so.
-     *
-     * @param condition to wait for.
-     */
+    /** Polls all until something is so. */
     public void await(final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
@@ -78,11 +68,7 @@ public final class DatagramChunks implements AutoCloseable {
         }
     }
 
-    /**
-     * Under which ids they are registered.
-     *
-     * @return 0 for those that are not.
-     */
+    /** Under which ids they are registered: 0 for those that are not. */
     public List<Integer> ids() {
         return clients.stream().map(ChunkClient::chunk).toList();
     }

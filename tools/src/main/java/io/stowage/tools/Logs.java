@@ -36,11 +36,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
         start(console);
     }
 
-    /**
-     * Leaves the screen to a live view.
-     *
-     * @param file to be appended to.
-     */
+    /** Leaves the screen to a live view. */
     public static void toFile(final Path file) {
         final FileAppender<ILoggingEvent> appender = new FileAppender<>();
         appender.setFile(file.toString());

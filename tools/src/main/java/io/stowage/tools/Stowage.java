@@ -41,11 +41,7 @@ public final class Stowage implements Runnable {
 
     private final Map<String, String> overrides = new LinkedHashMap<>();
 
-    /**
-     * The root command.
-     *
-     * @param terminal to speak to.
-     */
+    /** The root command. */
     public Stowage(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -62,11 +58,7 @@ public final class Stowage implements Runnable {
         overrides.putAll(more);
     }
 
-    /**
-     * Runs one command and ends the process with its status.
-     *
-     * @param args the command line.
-     */
+    /** Runs one command and ends the process with its status. */
     public static void main(final String[] args) {
         final int status = run(Terminal.ofProcess(), args);
         if (status == ExitCode.OK && Boolean.getBoolean(Lessons.PROPERTY)) {
@@ -75,13 +67,7 @@ public final class Stowage implements Runnable {
         System.exit(status);
     }
 
-    /**
-     * Runs one command.
-     *
-     * @param terminal to speak to.
-     * @param args     the command line.
-     * @return the exit status: 0 done, 1 failed, 2 wrong usage.
-     */
+    /** Runs one command: the exit status: 0 done, 1 failed, 2 wrong usage. */
     public static int run(final Terminal terminal, final String... args) {
         int status;
         try {
@@ -96,12 +82,7 @@ public final class Stowage implements Runnable {
         return status;
     }
 
-    /**
-     * The model of all commands.
-     *
-     * @param terminal to speak to.
-     * @return ready to be executed.
-     */
+    /** The model of all commands. */
     public static CommandLine commandLine(final Terminal terminal) {
         final CommandLine line = new CommandLine(new Stowage(terminal));
         Commands.addTo(line);
@@ -122,39 +103,22 @@ public final class Stowage implements Runnable {
                 .setExecutionExceptionHandler(errors);
     }
 
-    /**
-     * The root of a command.
-     *
-     * @param command any of the program.
-     * @return its root.
-     */
+    /** The root of a command. */
     public static Stowage of(final CommandSpec command) {
         return (Stowage) command.root().userObject();
     }
 
-    /**
-     * Who to speak to.
-     *
-     * @return the terminal.
-     */
+    /** Who to speak to. */
     public Terminal terminal() {
         return terminal;
     }
 
-    /**
-     * Whether stack traces and logs are wanted.
-     *
-     * @return true with {@code --verbose}.
-     */
+    /** Whether stack traces and logs are wanted: true with {@code --verbose}. */
     public boolean verbose() {
         return verbose;
     }
 
-    /**
-     * Keys of the configuration that the command line sets.
-     *
-     * @return by name.
-     */
+    /** Keys of the configuration that the command line sets. */
     public Map<String, String> overrides() {
         return overrides;
     }

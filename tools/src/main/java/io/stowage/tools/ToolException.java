@@ -21,7 +21,6 @@ public final class ToolException extends RuntimeException {
      * With a cause, which {@code --verbose} shows.
      *
      * @param message one line: what is wrong, and what to do.
-     * @param cause   behind it.
      */
     public ToolException(final String message, final @Nullable Throwable cause) {
         super(message, cause);

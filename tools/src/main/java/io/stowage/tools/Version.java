@@ -11,11 +11,7 @@ public final class Version implements IVersionProvider {
     /** Made by picocli. */
     public Version() {}
 
-    /**
-     * The version.
-     *
-     * @return as in {@code 0.1.0}.
-     */
+    /** The version: as in {@code 0.1.0}. */
     public static String text() {
         final Properties properties = new Properties();
         try (InputStream in = Version.class.getResourceAsStream("version.properties")) {

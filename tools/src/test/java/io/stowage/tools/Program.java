@@ -27,12 +27,7 @@ public record Program(Path tools, List<String> classPath, List<String> settings)
                 List.of());
     }
 
-    /**
-     * Of another checkout, which was packaged.
-     *
-     * @param checkout root of the sources.
-     * @return its program.
-     */
+    /** Of another checkout, which was packaged. */
     public static Program of(final Path checkout) {
         final Path tools = checkout.resolve("tools").toAbsolutePath();
         try (Stream<Path> libraries = Files.list(tools.resolve("target").resolve("lib"))) {
@@ -49,12 +44,7 @@ public record Program(Path tools, List<String> classPath, List<String> settings)
         }
     }
 
-    /**
-     * The same with classes that come before all others.
-     *
-     * @param classes folder.
-     * @return the changed program.
-     */
+    /** The same with classes that come before all others. */
     public Program behind(final Path classes) {
         final List<String> longer = new ArrayList<>(List.of(classes.toString()));
         longer.addAll(classPath);
@@ -65,7 +55,6 @@ public record Program(Path tools, List<String> classPath, List<String> settings)
      * The same with a setting more.
      *
      * @param setting as in {@code journal.sync=batch}.
-     * @return the changed program.
      */
     public Program with(final String setting) {
         final List<String> more = new ArrayList<>(settings);

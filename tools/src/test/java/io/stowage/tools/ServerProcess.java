@@ -32,23 +32,12 @@ public final class ServerProcess implements AutoCloseable {
         return start(Program.present(), args);
     }
 
-    /**
-     * Starts the command of some build.
-     *
-     * @param program that has it.
-     * @param args    of the command.
-     */
+    /** Starts the command of some build. */
     public static ServerProcess start(final Program program, final String... args) {
         return start(List.of(), List.of(), program, Stowage.class.getName(), args);
     }
 
-    /**
-     * Runs a command that ends by itself, and must succeed; that of this build needs no process of its own.
-     *
-     * @param program that has it.
-     * @param args    of the command.
-     * @return what it printed.
-     */
+    /** Runs a command that ends by itself, and must succeed; that of this build needs no process of its own. */
     public static String run(final Program program, final String... args) {
         if (program.equals(Program.present())) {
             return Cli.run(args).text();
@@ -70,9 +59,6 @@ public final class ServerProcess implements AutoCloseable {
      *
      * @param prefix         command and arguments, which has to become the machine, not to start it.
      * @param machineOptions for the machine, beside those of the launcher.
-     * @param program        that has the class.
-     * @param main           name of the class.
-     * @param args           of it.
      */
     public static ServerProcess start(
             final List<String> prefix,

@@ -44,10 +44,7 @@ final class BenchedCluster implements AutoCloseable {
     /**
      * Starts all members.
      *
-     * @param kind      of the system.
      * @param directory of all members; made.
-     * @param options   of the benchmark.
-     * @param limits    of the engines.
      * @param times     how long they wait for each other.
      * @param replies   of the echo; null for Stowage.
      */

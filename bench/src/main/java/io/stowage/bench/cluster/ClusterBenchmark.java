@@ -50,9 +50,7 @@ public final class ClusterBenchmark {
     /**
      * Runs it, and leaves nothing behind, unless it failed: what the members said is kept then.
      *
-     * @param options  how.
      * @param progress told what goes on, a line a step.
-     * @return the figures.
      * @throws BenchException if a command was refused, not answered, or a member ended.
      */
     public static ClusterReport run(final ClusterOptions options, final PrintStream progress) {

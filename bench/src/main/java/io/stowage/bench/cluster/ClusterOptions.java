@@ -97,20 +97,12 @@ public record ClusterOptions(
         }
     }
 
-    /**
-     * Time of one turn.
-     *
-     * @return nanoseconds.
-     */
+    /** Time of one turn, nanoseconds. */
     public long turnNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds * TURNS_PER_ROUND);
     }
 
-    /**
-     * Extent managers with rows on every chunk of the cluster that makes snapshots.
-     *
-     * @return how many.
-     */
+    /** Extent managers with rows on every chunk of the cluster that makes snapshots. */
     public int extentManagers() {
         return EXTENT_MANAGERS;
     }

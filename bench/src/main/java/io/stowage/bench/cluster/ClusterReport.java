@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
  * What a run showed.
  *
  * @param ratios  Stowage over the echo, which had the same machine at nearly the same time.
- * @param figures of both.
  * @param outages of both, without service after the leader was killed; empty where none was.
  * @param stall   of a cluster of Stowage that saved its state; null where it did not.
  * @param setup   under what conditions.
- * @param machine on what.
  */
 public record ClusterReport(
         List<LoadReport.Ratio> ratios,
@@ -38,11 +36,7 @@ public record ClusterReport(
      * Time from a kill of the leader to the next answer in the same session.
      *
      * @param of                Stowage or echo.
-     * @param kills             of leaders.
-     * @param minNs             shortest, nanoseconds.
-     * @param p50Ns             median, nanoseconds.
      * @param p90Ns             90th percentile, nanoseconds.
-     * @param maxNs             longest, nanoseconds.
      * @param electionTimeoutNs silence of the leader after which the others elect, nanoseconds.
      */
     public record Outage(String of, int kills, long minNs, long p50Ns, long p90Ns, long maxNs, long electionTimeoutNs) {
@@ -125,11 +119,7 @@ public record ClusterReport(
             long turnMillis,
             double loadAverageAtTheEnd) {}
 
-    /**
-     * The report for people: ratios first.
-     *
-     * @return lines.
-     */
+    /** The report for people: ratios first. */
     public String text() {
         final Table ratioTable = new Table("stowage / echo", "median", "min", "max", "target", "");
         for (final LoadReport.Ratio each : ratios) {

@@ -35,9 +35,7 @@ final class MemberProcess implements AutoCloseable {
     /**
      * Starts a member.
      *
-     * @param settings of it.
-     * @param options  further options of its JVM.
-     * @param log      gets what it says beside its answers, behind what an earlier process said.
+     * @param log gets what it says beside its answers, behind what an earlier process said.
      */
     static MemberProcess start(final MemberSettings settings, final List<String> options, final Path log) {
         final List<String> command = new ArrayList<>();

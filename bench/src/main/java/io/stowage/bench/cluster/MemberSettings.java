@@ -20,7 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param member    which one it is.
  * @param members   all of them, as {@code cluster.members} names them.
  * @param directory of this member.
- * @param cluster   UUID.
  * @param limits    of its engine.
  * @param sync      what an acknowledged command survives.
  * @param journal   whether a member of Stowage writes a journal of its own.

@@ -37,13 +37,7 @@ final class Outages {
     private final FrameHandler handler = this::onFrame;
     private long answered;
 
-    /**
-     * For a session.
-     *
-     * @param cluster of it.
-     * @param link    of an operator.
-     * @param idle    between looks.
-     */
+    /** For a session. */
     Outages(final BenchedCluster cluster, final ClusterLink link, final IdleStrategy idle) {
         this.cluster = cluster;
         this.link = link;

@@ -33,15 +33,7 @@ final class SnapshotStalls {
         this.traffic = traffic;
     }
 
-    /**
-     * Fills a cluster with a fleet and the reports of many extent managers, and has it save its state.
-     *
-     * @param cluster  new.
-     * @param clients  to fill it with.
-     * @param options  of the benchmark.
-     * @param progress told what goes on.
-     * @return the figures.
-     */
+    /** Fills a cluster with a fleet and the reports of many extent managers, and has it save its state. */
     static ClusterReport.Stall measure(
             final BenchedCluster cluster,
             final BenchClients clients,

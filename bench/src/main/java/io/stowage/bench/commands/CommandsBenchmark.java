@@ -23,13 +23,7 @@ public final class CommandsBenchmark {
 
     private CommandsBenchmark() {}
 
-    /**
-     * Measures.
-     *
-     * @param launcher the program's launcher.
-     * @param runs     of each command.
-     * @return median of each, seconds.
-     */
+    /** Measures: median of each, seconds. */
     public static Map<String, Double> run(final Path launcher, final int runs) {
         if (!Files.isExecutable(launcher)) {
             throw new BenchException("there is no launcher " + launcher + "; run this in a checkout, or name it");

@@ -18,9 +18,6 @@ public final class FleetBenchmark {
     /**
      * Runs it.
      *
-     * @param options  what to measure.
-     * @param progress told of each step.
-     * @return figures.
      * @throws BenchException if not all are served within minutes.
      */
     public static FleetReport run(final FleetOptions options, final PrintStream progress) {

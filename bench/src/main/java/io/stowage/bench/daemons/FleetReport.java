@@ -6,21 +6,20 @@ import java.util.Locale;
 /**
  * What a fleet of chunk daemons costs a server.
  *
- * @param chunks         daemons.
- * @param connectMs      until all were registered and had their first ack, milliseconds.
- * @param seconds        for which they were watched.
- * @param acks           of keepalives in that time.
- * @param lost           daemons that lost their session in that time.
- * @param processorShare of one processor that the server took.
- * @param memoryBytes    that the server's process had more than without daemons.
- * @param descriptors    of files that it had more.
+ * @param connectMs         until all were registered and had their first ack, milliseconds.
+ * @param seconds           for which they were watched.
+ * @param acks              of keepalives in that time.
+ * @param lost              daemons that lost their session in that time.
+ * @param processorShare    of one processor that the server took.
+ * @param memoryBytes       that the server's process had more than without daemons.
+ * @param descriptors       of files that it had more.
  * @param logBytesPerSecond by which its log grew.
- * @param againMs        from the start of the next server after kill -9 until all had an ack again, milliseconds.
- * @param managers       extent managers beside them.
+ * @param againMs           from the start of the next server after kill -9 until all had an ack again, milliseconds.
+ * @param managers          extent managers beside them.
  * @param managersConnectMs until all of these had a session, milliseconds.
- * @param managersLost   sessions that they lost while they were watched.
- * @param managersAgainMs from the start of the next server until all had a session again, milliseconds.
- * @param statusMs       that an operator waited at most for a session and the server's status, milliseconds.
+ * @param managersLost      sessions that they lost while they were watched.
+ * @param managersAgainMs   from the start of the next server until all had a session again, milliseconds.
+ * @param statusMs          that an operator waited at most for a session and the server's status, milliseconds.
  */
 public record FleetReport(
         int chunks,
@@ -38,11 +37,7 @@ public record FleetReport(
         long managersLost,
         long managersAgainMs,
         long statusMs) {
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table = new Table("chunk daemons", Integer.toString(chunks));
         table.row("all registered after", connectMs + " ms");

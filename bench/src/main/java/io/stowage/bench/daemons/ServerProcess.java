@@ -33,7 +33,6 @@ final class ServerProcess implements AutoCloseable {
      *
      * @param directory of its data, the program's first argument.
      * @param program   to run, which tells its ports first.
-     * @param more      arguments.
      */
     ServerProcess(final Path directory, final Class<?> program, final List<String> more) {
         this.directory = directory;

@@ -42,9 +42,7 @@ public final class EnduranceBenchmark {
     /**
      * Runs it.
      *
-     * @param options  how long and on what.
      * @param progress told now and then how far it is.
-     * @return the figures.
      */
     public static EnduranceReport run(final EnduranceOptions options, final PrintStream progress) {
         return new EnduranceBenchmark(options, progress).run();

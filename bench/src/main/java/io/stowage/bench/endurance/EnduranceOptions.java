@@ -7,7 +7,6 @@ import io.stowage.bench.BenchException;
  *
  * @param commands to be applied.
  * @param chunks   of the fleet.
- * @param ems      extent managers.
  * @param seed     of all that varies.
  */
 public record EnduranceOptions(long commands, int chunks, int ems, long seed) {

@@ -18,14 +18,12 @@ import java.util.Map;
  * @param offHeapBytesEnd   after the last.
  * @param warmUpCommands    that went before garbage was counted.
  * @param garbageBytes      that the thread allocated after them.
- * @param bytesPerCommand   of it.
  * @param results           how many commands were answered how; what is refused is refused on purpose.
  * @param events            that the engine sent.
  * @param tables            how full each table is.
  * @param verified          whether all sums agreed with their rows, in the middle and at the end.
  * @param healed            whether the view of every chunk was the truth, once all had reported and kept alive.
  * @param stateHash         of the state at the end.
- * @param machine           on what.
  */
 public record EnduranceReport(
         EnduranceOptions options,
@@ -64,20 +62,12 @@ public record EnduranceReport(
      */
     public record TableFill(String name, int rows, int highWater, int capacity) {}
 
-    /**
-     * Whether it held.
-     *
-     * @return true if memory did not grow, no garbage was made and the state is right.
-     */
+    /** Whether it held: true if memory did not grow, no garbage was made and the state is right. */
     public boolean held() {
         return offHeapBytesStart == offHeapBytesEnd && garbageBytes < HARNESS_BYTES && verified && healed;
     }
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table = new Table("table", "rows", "high water", "capacity");
         for (final TableFill each : tables) {

@@ -14,21 +14,12 @@ public final class Allocations {
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
     private final FreeWriter free = new FreeWriter();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Allocations(final EngineHost host) {
         this.host = host;
     }
 
-    /**
-     * Starts a request.
-     *
-     * @param sender  extent manager.
-     * @param version space version.
-     */
+    /** Starts a request. */
     public void begin(final Sender sender, final long version) {
         host.address(reserve.wrap(host.buffer(), version), sender);
     }
@@ -36,12 +27,8 @@ public final class Allocations {
     /**
      * Adds an item to the request.
      *
-     * @param spaceClass   of the segments.
-     * @param coding       of the extents.
      * @param replicas     of the extents, where the coding is {@link Coding#REPLICAS}.
-     * @param extents      how many.
      * @param segmentBytes nominal size; 0: by the coding.
-     * @param purpose      why.
      * @param prefer       chunk for the first segment; 0: none.
      * @param exclude      chunk that must not be used; 0: none.
      * @param partial      whether some of it is better than nothing.
@@ -70,31 +57,18 @@ public final class Allocations {
         }
     }
 
-    /**
-     * Sends the request.
-     *
-     * @param sender extent manager.
-     * @return how it was answered; the locations are in {@link #reserved()}, unless it was refused as a whole.
-     */
+    /** Sends the request: how it was answered; the locations are in {@link #reserved()}, unless it was refused as a whole. */
     public ResultCode submit(final Sender sender) {
         return host.submit(sender, reserve.encodedLength());
     }
 
-    /**
-     * The items of the last answer.
-     *
-     * @return to be read once, after OK, PARTIAL or a refusal of single items.
-     */
+    /** The items of the last answer: to be read once, after OK, PARTIAL or a refusal of single items. */
     public ReserveForAllocationReplyDecoder.ItemsDecoder reserved() {
         return reserved.wrapAndApplyHeader(host.reply(), 0, host.replyMessageHeader())
                 .items();
     }
 
-    /**
-     * Whether the last answer has items.
-     *
-     * @return false where the request was refused as a whole.
-     */
+    /** Whether the last answer has items: false where the request was refused as a whole. */
     public boolean hasItems() {
         return host.replyMessageHeader().wrap(host.reply(), 0).templateId()
                 == ReserveForAllocationReplyDecoder.TEMPLATE_ID;
@@ -103,13 +77,7 @@ public final class Allocations {
     /**
      * Gives segments of one class and size back.
      *
-     * @param sender       extent manager.
-     * @param version      space version under which they were reserved.
-     * @param spaceClass   of the segments.
-     * @param segmentBytes of each.
-     * @param chunks       ids.
-     * @param count        of them.
-     * @return how it was answered.
+     * @param version space version under which they were reserved.
      */
     public ResultCode free(
             final Sender sender,

@@ -19,11 +19,7 @@ public final class Chunks {
     private final SpaceReplyDecoder space = new SpaceReplyDecoder();
     private final IsolateEncoder isolate = new IsolateEncoder();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Chunks(final EngineHost host) {
         this.host = host;
     }
@@ -31,8 +27,7 @@ public final class Chunks {
     /**
      * Starts a keepalive.
      *
-     * @param sender chunk.
-     * @param fence  newest that it had before it measured; -1: none.
+     * @param fence newest that it had before it measured; -1: none.
      */
     public void beginKeepAlive(final Sender sender, final long fence) {
         host.address(keepAlive.wrap(host.buffer(), sender.id(), fence).header(), sender);
@@ -41,9 +36,6 @@ public final class Chunks {
     /**
      * Adds a tier to the keepalive.
      *
-     * @param tier                of the chunk.
-     * @param totalBytes          capacity.
-     * @param failedBytes         of which failed.
      * @param thinUsedNormal      measured bytes of NORMAL thin segments.
      * @param thinUsedPrioritized measured bytes of PRIORITIZED thin segments.
      */
@@ -60,57 +52,31 @@ public final class Chunks {
                 .thinUsedPrioritized(thinUsedPrioritized);
     }
 
-    /**
-     * Sends the keepalive.
-     *
-     * @param sender chunk.
-     * @return how it was answered; the new fence is {@link #fence()}.
-     */
+    /** Sends the keepalive: how it was answered; the new fence is {@link #fence()}. */
     public ResultCode submitKeepAlive(final Sender sender) {
         return host.submit(sender, keepAlive.encodedLength());
     }
 
-    /**
-     * The fence of the last answer to a keepalive, which was OK.
-     *
-     * @return log position.
-     */
+    /** The fence of the last answer to a keepalive, which was OK: log position. */
     public long fence() {
         return alive.wrapAndApplyHeader(host.reply(), 0, host.replyMessageHeader())
                 .fence();
     }
 
-    /**
-     * Asks for the space of a chunk.
-     *
-     * @param sender who asks.
-     * @param chunk  id.
-     * @return how it was answered; the rows are {@link #rows()}.
-     */
+    /** Asks for the space of a chunk: how it was answered; the rows are {@link #rows()}. */
     public ResultCode view(final Sender sender, final int chunk) {
         Blank.message(query, host.buffer(), host.messageHeader());
         host.address(query.header(), sender);
         return host.ask(sender, query.chunk(chunk).after(0).pageSize(0).encodedLength());
     }
 
-    /**
-     * The rows of the last view, which was OK: one a tier.
-     *
-     * @return to be read once.
-     */
+    /** The rows of the last view, which was OK: one a tier. */
     public SpaceReplyDecoder.RowsDecoder rows() {
         return space.wrapAndApplyHeader(host.reply(), 0, host.replyMessageHeader())
                 .rows();
     }
 
-    /**
-     * An operator isolates a chunk, or lets it back.
-     *
-     * @param operator who speaks.
-     * @param chunk    id.
-     * @param on       isolated or not.
-     * @return how it was answered.
-     */
+    /** An operator isolates a chunk, or lets it back. */
     public ResultCode isolate(final Sender operator, final int chunk, final boolean on) {
         Blank.message(isolate, host.buffer(), host.messageHeader());
         host.address(isolate.header(), operator);

@@ -29,39 +29,22 @@ public enum Coding {
         this.segmentBytes = data == 0 ? EXTENT_BYTES : shardBytes(data);
     }
 
-    /**
-     * Finds a coding without making garbage.
-     *
-     * @param ordinal of it.
-     * @return coding.
-     */
+    /** Finds a coding without making garbage. */
     public static Coding of(final int ordinal) {
         return ALL[ordinal];
     }
 
-    /**
-     * Data shards.
-     *
-     * @return k; 0 for replicas.
-     */
+    /** Data shards: k; 0 for replicas. */
     public int data() {
         return data;
     }
 
-    /**
-     * Parity shards.
-     *
-     * @return m; 0 for replicas.
-     */
+    /** Parity shards: m; 0 for replicas. */
     public int parity() {
         return parity;
     }
 
-    /**
-     * Nominal size of a segment.
-     *
-     * @return bytes.
-     */
+    /** Nominal size of a segment, bytes. */
     public long segmentBytes() {
         return segmentBytes;
     }

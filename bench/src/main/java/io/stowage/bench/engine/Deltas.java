@@ -11,28 +11,12 @@ public final class Deltas {
     private final SpaceRowsWriter delta = new SpaceRowsWriter();
     private final SegmentRowsWriter segmentRows = new SegmentRowsWriter();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Deltas(final EngineHost host) {
         this.host = host;
     }
 
-    /**
-     * A row changes.
-     *
-     * @param sender     extent manager.
-     * @param version    space version.
-     * @param chunk      id.
-     * @param spaceClass of the row.
-     * @param segments   change.
-     * @param bytes      change.
-     * @param rxSegments change.
-     * @param rxBytes    change.
-     * @return how it was answered.
-     */
+    /** A row changes. */
     public ResultCode change(
             final Sender sender,
             final long version,
@@ -47,17 +31,7 @@ public final class Deltas {
         return host.submit(sender, delta.encodedLength());
     }
 
-    /**
-     * Thick segments became thin.
-     *
-     * @param sender     extent manager.
-     * @param version    space version.
-     * @param chunk      id.
-     * @param spaceClass thick class of the segments.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @return how it was answered.
-     */
+    /** Thick segments became thin. */
     public ResultCode becameThin(
             final Sender sender,
             final long version,
@@ -71,14 +45,7 @@ public final class Deltas {
     /**
      * Segments move from one row of a chunk to another.
      *
-     * @param sender   extent manager.
-     * @param version  space version.
-     * @param chunk    id.
-     * @param from     space class that loses them.
-     * @param to       space class that gains them, of the same tier and priority.
-     * @param segments count.
-     * @param bytes    nominal.
-     * @return how it was answered.
+     * @param to space class that gains them, of the same tier and priority.
      */
     public ResultCode move(
             final Sender sender,
@@ -94,27 +61,12 @@ public final class Deltas {
         return host.submit(sender, delta.encodedLength());
     }
 
-    /**
-     * Thin class of a thick one.
-     *
-     * @param spaceClass thick.
-     * @return the same tier and priority, thin.
-     */
+    /** Thin class of a thick one. */
     public static int thin(final int spaceClass) {
         return SpaceClass.of(SpaceClass.tier(spaceClass), 1, SpaceClass.priority(spaceClass));
     }
 
-    /**
-     * Segments of removed extents are gone.
-     *
-     * @param sender     extent manager.
-     * @param version    space version.
-     * @param chunk      id.
-     * @param spaceClass of the segments.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @return how it was answered.
-     */
+    /** Segments of removed extents are gone. */
     public ResultCode removed(
             final Sender sender,
             final long version,

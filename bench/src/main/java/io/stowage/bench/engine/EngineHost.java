@@ -43,12 +43,7 @@ public final class EngineHost implements ReplySink, AutoCloseable {
     private long replies;
     private long events;
 
-    /**
-     * Starts an empty cluster.
-     *
-     * @param limits of the engine.
-     * @param seed   of the engine's choices.
-     */
+    /** Starts an empty cluster. */
     public EngineHost(final Limits limits, final long seed) {
         engine = new Engine(limits, RulesLevel.NEWEST);
         onEntry(
@@ -61,48 +56,27 @@ public final class EngineHost implements ReplySink, AutoCloseable {
                         .encodedLength());
     }
 
-    /**
-     * Where the next command is encoded.
-     *
-     * @return buffer.
-     */
+    /** Where the next command is encoded. */
     public UnsafeBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * For {@code wrapAndApplyHeader} of encoders.
-     *
-     * @return flyweight.
-     */
+    /** For {@code wrapAndApplyHeader} of encoders. */
     public MessageHeaderEncoder messageHeader() {
         return messageHeader;
     }
 
-    /**
-     * The last reply.
-     *
-     * @return frame, valid until the next command.
-     */
+    /** The last reply: frame, valid until the next command. */
     public DirectBuffer reply() {
         return reply;
     }
 
-    /**
-     * For {@code wrapAndApplyHeader} of decoders.
-     *
-     * @return flyweight.
-     */
+    /** For {@code wrapAndApplyHeader} of decoders. */
     public MessageHeaderDecoder replyMessageHeader() {
         return replyMessageHeader;
     }
 
-    /**
-     * Fills in the header of a command.
-     *
-     * @param header of the command.
-     * @param sender who speaks.
-     */
+    /** Fills in the header of a command. */
     public void address(final CommandHeaderEncoder header, final Sender sender) {
         header.clusterHigh(CLUSTER_HIGH)
                 .clusterLow(CLUSTER_LOW)
@@ -116,9 +90,7 @@ public final class EngineHost implements ReplySink, AutoCloseable {
     /**
      * Applies the command in the buffer.
      *
-     * @param sender        who speaks.
      * @param encodedLength of the message without its SBE header.
-     * @return how it was answered.
      */
     public ResultCode submit(final Sender sender, final int encodedLength) {
         final long before = replies;
@@ -132,9 +104,7 @@ public final class EngineHost implements ReplySink, AutoCloseable {
     /**
      * Asks the query in the buffer.
      *
-     * @param sender        who asks.
      * @param encodedLength of the message without its SBE header.
-     * @return how it was answered.
      */
     public ResultCode ask(final Sender sender, final int encodedLength) {
         final long before = replies;
@@ -156,11 +126,7 @@ public final class EngineHost implements ReplySink, AutoCloseable {
         onEntry(0, length);
     }
 
-    /**
-     * A session ends.
-     *
-     * @param sessionId of it.
-     */
+    /** A session ends. */
     public void closeSession(final long sessionId) {
         final int length = sessionClosed
                 .wrapAndApplyHeader(buffer, 0, messageHeader)
@@ -195,39 +161,22 @@ public final class EngineHost implements ReplySink, AutoCloseable {
         events++;
     }
 
-    /**
-     * The engine itself, to look at.
-     *
-     * @return engine.
-     */
+    /** The engine itself, to look at. */
     public Engine engine() {
         return engine;
     }
 
-    /**
-     * Commands that were answered in a certain way.
-     *
-     * @param result code.
-     * @return how many.
-     */
+    /** Commands that were answered in a certain way. */
     public long answered(final ResultCode result) {
         return results[result.value()];
     }
 
-    /**
-     * Queries that were answered.
-     *
-     * @return how many.
-     */
+    /** Queries that were answered. */
     public long queries() {
         return queries;
     }
 
-    /**
-     * Events that the engine sent.
-     *
-     * @return how many.
-     */
+    /** Events that the engine sent. */
     public long events() {
         return events;
     }

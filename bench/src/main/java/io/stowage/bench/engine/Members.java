@@ -26,11 +26,7 @@ public final class Members {
     private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
     private final RemoveEmEncoder remove = new RemoveEmEncoder();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Members(final EngineHost host) {
         this.host = host;
     }
@@ -38,10 +34,7 @@ public final class Members {
     /**
      * Registers a node with a chunk in the default pool. Makes garbage.
      *
-     * @param operator who speaks.
-     * @param shape    of the fleet.
-     * @param index    of the chunk, from 0.
-     * @return chunk id.
+     * @param index of the chunk, from 0.
      */
     public int register(final Sender operator, final FleetShape shape, final int index) {
         final IpAddresses.Words ip = IpAddresses.parse(shape.ip(index));
@@ -57,13 +50,7 @@ public final class Members {
                 .chunk();
     }
 
-    /**
-     * Changes a setting of the cluster. Makes garbage.
-     *
-     * @param operator who speaks.
-     * @param key      of the setting.
-     * @param value    in its unit.
-     */
+    /** Changes a setting of the cluster. Makes garbage. */
     public void configure(final Sender operator, final ConfigKey key, final long value) {
         final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), host.buffer(), host.messageHeader());
         host.address(encoder.header(), operator);
@@ -73,7 +60,6 @@ public final class Members {
     /**
      * An extent manager makes itself known with its incarnation.
      *
-     * @param sender extent manager.
      * @return how it was answered; the version of its last report is {@link #lastVersion()}.
      */
     public ResultCode connect(final Sender sender) {
@@ -82,23 +68,14 @@ public final class Members {
         return host.submit(sender, connect.encodedLength());
     }
 
-    /**
-     * The last version of the last answer to a connect, which was OK.
-     *
-     * @return space version; 0: no report yet.
-     */
+    /** The last version of the last answer to a connect, which was OK: space version; 0: no report yet. */
     public long lastVersion() {
         return connected
                 .wrapAndApplyHeader(host.reply(), 0, host.replyMessageHeader())
                 .lastVersion();
     }
 
-    /**
-     * An extent manager is alive.
-     *
-     * @param sender extent manager.
-     * @return how it was answered.
-     */
+    /** An extent manager is alive. */
     public ResultCode heartbeat(final Sender sender) {
         Blank.message(heartbeat, host.buffer(), host.messageHeader());
         host.address(heartbeat.header(), sender);
@@ -107,13 +84,7 @@ public final class Members {
         return host.submit(sender, heartbeat.encodedLength());
     }
 
-    /**
-     * An extent manager is forgotten.
-     *
-     * @param operator who speaks.
-     * @param em       id.
-     * @return how it was answered.
-     */
+    /** An extent manager is forgotten. */
     public ResultCode remove(final Sender operator, final int em) {
         Blank.message(remove, host.buffer(), host.messageHeader());
         host.address(remove.header(), operator);

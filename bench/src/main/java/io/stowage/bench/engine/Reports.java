@@ -13,49 +13,24 @@ public final class Reports {
     private final SpaceRowsWriter rows = new SpaceRowsWriter();
     private final ReportSpaceEndEncoder end = new ReportSpaceEndEncoder();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Reports(final EngineHost host) {
         this.host = host;
     }
 
-    /**
-     * Begins a report.
-     *
-     * @param sender  extent manager.
-     * @param version of the report.
-     * @return how it was answered.
-     */
+    /** Begins a report. */
     public ResultCode begin(final Sender sender, final long version) {
         Blank.message(begin, host.buffer(), host.messageHeader());
         host.address(begin.header(), sender);
         return host.submit(sender, begin.version(version).encodedLength());
     }
 
-    /**
-     * Starts a fragment.
-     *
-     * @param sender  extent manager.
-     * @param version of the report.
-     */
+    /** Starts a fragment. */
     public void fragment(final Sender sender, final long version) {
         host.address(rows.wrap(host.buffer(), false, version), sender);
     }
 
-    /**
-     * Adds a row to the fragment.
-     *
-     * @param chunk      id.
-     * @param spaceClass of the segments.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @param rxSegments count.
-     * @param rxBytes    nominal.
-     * @return what it adds to the checksum.
-     */
+    /** Adds a row to the fragment. */
     public long row(
             final int chunk,
             final int spaceClass,
@@ -66,25 +41,12 @@ public final class Reports {
         return rows.row(chunk, spaceClass, segments, bytes, rxSegments, rxBytes);
     }
 
-    /**
-     * Sends the fragment.
-     *
-     * @param sender extent manager.
-     * @return how it was answered.
-     */
+    /** Sends the fragment. */
     public ResultCode submitFragment(final Sender sender) {
         return host.submit(sender, rows.encodedLength());
     }
 
-    /**
-     * Ends a report.
-     *
-     * @param sender   extent manager.
-     * @param version  of the report.
-     * @param rowCount that were sent.
-     * @param checksum of them.
-     * @return how it was answered.
-     */
+    /** Ends a report. */
     public ResultCode end(final Sender sender, final long version, final int rowCount, final long checksum) {
         Blank.message(end, host.buffer(), host.messageHeader());
         host.address(end.header(), sender);

@@ -13,11 +13,7 @@ public final class Repositions {
     private final ReserveForRepositionReplyDecoder reserved = new ReserveForRepositionReplyDecoder();
     private final FreeWriter free = new FreeWriter();
 
-    /**
-     * Encodes for an engine.
-     *
-     * @param host of it.
-     */
+    /** Encodes for an engine. */
     public Repositions(final EngineHost host) {
         this.host = host;
     }
@@ -25,14 +21,9 @@ public final class Repositions {
     /**
      * Asks for one destination.
      *
-     * @param sender     extent manager.
-     * @param version    space version.
-     * @param kind       why.
-     * @param spaceClass of the segment.
-     * @param coding     of its extent.
-     * @param replace    chunk whose segment is missing or to be moved.
-     * @param source     another chunk that holds a segment; 0: none.
-     * @param prefer     chunk to take first; 0: none.
+     * @param replace chunk whose segment is missing or to be moved.
+     * @param source  another chunk that holds a segment; 0: none.
+     * @param prefer  chunk to take first; 0: none.
      * @return how it was answered; the destination is {@link #destination()}.
      */
     public ResultCode reserve(
@@ -57,11 +48,7 @@ public final class Repositions {
         return host.submit(sender, reserve.encodedLength());
     }
 
-    /**
-     * The destination of the last answer, which was OK.
-     *
-     * @return chunk id.
-     */
+    /** The destination of the last answer, which was OK. */
     public int destination() {
         return (int) reserved.wrapAndApplyHeader(host.reply(), 0, host.replyMessageHeader())
                 .items()
@@ -72,13 +59,7 @@ public final class Repositions {
     /**
      * Gives destinations of one class and size back.
      *
-     * @param sender       extent manager.
-     * @param version      space version under which they were reserved.
-     * @param spaceClass   of the segments.
-     * @param segmentBytes of each.
-     * @param chunks       ids.
-     * @param count        of them.
-     * @return how it was answered.
+     * @param version space version under which they were reserved.
      */
     public ResultCode free(
             final Sender sender,

@@ -12,9 +12,7 @@ public final class Sender {
     /**
      * A sender before its first incarnation.
      *
-     * @param role      of the sender.
-     * @param id        of the extent manager or chunk; 0 for the others.
-     * @param sessionId of its session.
+     * @param id of the extent manager or chunk; 0 for the others.
      */
     public Sender(final Role role, final int id, final long sessionId) {
         this.role = role;
@@ -32,38 +30,22 @@ public final class Sender {
         sessionId = newSessionId;
     }
 
-    /**
-     * Its role.
-     *
-     * @return role.
-     */
+    /** Its role. */
     public Role role() {
         return role;
     }
 
-    /**
-     * Its id.
-     *
-     * @return id, or 0.
-     */
+    /** Its id: id, or 0. */
     public int id() {
         return id;
     }
 
-    /**
-     * How often it was started.
-     *
-     * @return incarnation, 0 before the first.
-     */
+    /** How often it was started: incarnation, 0 before the first. */
     public long incarnation() {
         return incarnation;
     }
 
-    /**
-     * Its session.
-     *
-     * @return id.
-     */
+    /** Its session. */
     public long sessionId() {
         return sessionId;
     }

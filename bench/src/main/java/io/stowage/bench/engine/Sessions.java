@@ -6,24 +6,12 @@ public final class Sessions {
 
     private Sessions() {}
 
-    /**
-     * Session of an extent manager.
-     *
-     * @param id          of it.
-     * @param incarnation of it.
-     * @return session id.
-     */
+    /** Session of an extent manager. */
     public static long ofExtentManager(final int id, final long incarnation) {
         return (incarnation * IDS + id) * 2;
     }
 
-    /**
-     * Session of a chunk.
-     *
-     * @param id          of it.
-     * @param incarnation of it.
-     * @return session id.
-     */
+    /** Session of a chunk. */
     public static long ofChunk(final int id, final long incarnation) {
         return (incarnation * IDS + id) * 2 + 1;
     }

@@ -9,7 +9,6 @@ public interface Commander {
      * Sends a command.
      *
      * @param buffer with the frame at offset 0.
-     * @param length of the frame, bytes.
      * @return the reply frame at offset 0; valid until the next call.
      */
     DirectBuffer send(DirectBuffer buffer, int length);

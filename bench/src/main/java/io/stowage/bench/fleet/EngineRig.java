@@ -43,41 +43,24 @@ public final class EngineRig implements Commander, AutoCloseable {
          * An entry.
          *
          * @param timestampMs of it, ms since 1970.
-         * @param sessionId   that sent it.
          * @param buffer      with the command at offset 0.
-         * @param length      of the command, bytes.
          */
         void onEntry(long timestampMs, long sessionId, DirectBuffer buffer, int length);
     }
 
-    /**
-     * Builds the fleet.
-     *
-     * @param shape     of the fleet.
-     * @param fillShare share of the capacity to reserve.
-     */
+    /** Builds the fleet. */
     public EngineRig(final FleetShape shape, final double fillShare) {
         this(shape, fillShare, Tap.NONE);
     }
 
-    /**
-     * Builds the fleet, and tells of every entry.
-     *
-     * @param shape     of the fleet.
-     * @param fillShare share of the capacity to reserve.
-     * @param tap       to tell.
-     */
+    /** Builds the fleet, and tells of every entry. */
     public EngineRig(final FleetShape shape, final double fillShare, final Tap tap) {
         this.tap = tap;
         engine = start(shape.limits());
         chunkIds = Fleet.build(shape, frames, this, fillShare);
     }
 
-    /**
-     * Starts without a fleet.
-     *
-     * @param limits of the engine.
-     */
+    /** Starts without a fleet. */
     public EngineRig(final Limits limits) {
         tap = Tap.NONE;
         engine = start(limits);
@@ -110,8 +93,6 @@ public final class EngineRig implements Commander, AutoCloseable {
      * Applies a command.
      *
      * @param buffer with the frame at offset 0.
-     * @param length of the frame, bytes.
-     * @param sink   for the reply.
      */
     public void apply(final DirectBuffer buffer, final int length, final ReplySink sink) {
         tap.onEntry(NOW_MS, SESSION_ID, buffer, length);
@@ -122,45 +103,27 @@ public final class EngineRig implements Commander, AutoCloseable {
      * Answers a query.
      *
      * @param buffer with the frame at offset 0.
-     * @param length of the frame, bytes.
-     * @param sink   for the reply.
      */
     public void query(final DirectBuffer buffer, final int length, final ReplySink sink) {
         engine.onQuery(SESSION_ID, buffer, 0, length, sink);
     }
 
-    /**
-     * Encodes commands as an operator who acts for the others.
-     *
-     * @return the one encoder of this rig.
-     */
+    /** Encodes commands as an operator who acts for the others. */
     public Frames frames() {
         return frames;
     }
 
-    /**
-     * Who speaks: an operator, who may act for the others.
-     *
-     * @return identity that numbers the commands.
-     */
+    /** Who speaks: an operator, who may act for the others. */
     public CommandIdentity identity() {
         return identity;
     }
 
-    /**
-     * Ids of the chunks.
-     *
-     * @return by index.
-     */
+    /** Ids of the chunks: by index. */
     public int[] chunkIds() {
         return chunkIds.clone();
     }
 
-    /**
-     * Hash of the state.
-     *
-     * @return of all facts.
-     */
+    /** Hash of the state. */
     public long stateHash() {
         return engine.stateHash();
     }

@@ -34,9 +34,7 @@ public final class Fleet {
     /**
      * Registers nodes and chunks, keeps every chunk alive once, makes both extent managers known, and fills the chunks.
      *
-     * @param shape     of the fleet.
      * @param frames    of an operator, who may act for the others.
-     * @param commander to send with.
      * @param fillShare share of the capacity to reserve, 0 to 0.8.
      * @return chunk ids by index.
      */

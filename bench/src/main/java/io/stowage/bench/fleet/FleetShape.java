@@ -27,11 +27,7 @@ public record FleetShape(int chunks) {
         }
     }
 
-    /**
-     * Racks of each zone: 25 where the size allows, fewer where racks would hold less than five nodes.
-     *
-     * @return how many.
-     */
+    /** Racks of each zone: 25 where the size allows, fewer where racks would hold less than five nodes. */
     public int racksPerZone() {
         return Math.clamp(chunks / (ZONES * MIN_CHUNKS_PER_RACK), 1, MAX_RACKS_PER_ZONE);
     }
@@ -40,7 +36,6 @@ public record FleetShape(int chunks) {
      * Zone of a chunk.
      *
      * @param index of the chunk, from 0.
-     * @return its name.
      */
     public String zone(final int index) {
         return "z" + index % ZONES;
@@ -50,7 +45,6 @@ public record FleetShape(int chunks) {
      * Rack of a chunk.
      *
      * @param index of the chunk, from 0.
-     * @return its name, unique within the zone.
      */
     public String rack(final int index) {
         return "r" + index / ZONES % racksPerZone();
@@ -76,11 +70,7 @@ public record FleetShape(int chunks) {
         return UNIT_BYTES << index / (ZONES * racksPerZone()) % SIZES;
     }
 
-    /**
-     * Capacity of all chunks.
-     *
-     * @return bytes.
-     */
+    /** Capacity of all chunks, bytes. */
     public long totalBytes() {
         long sum = 0;
         for (int i = 0; i < chunks; i++) {
@@ -89,11 +79,7 @@ public record FleetShape(int chunks) {
         return sum;
     }
 
-    /**
-     * Limits of an engine that holds this fleet and a few extent managers with a row on every chunk.
-     *
-     * @return the limits.
-     */
+    /** Limits of an engine that holds this fleet and a few extent managers with a row on every chunk. */
     public Limits limits() {
         // A node is registered only while a zone, a rack and a brick of its own would fit, whether it needs them or
         // not.
@@ -105,7 +91,6 @@ public record FleetShape(int chunks) {
      * Limits of an engine that holds this fleet and many extent managers, each with a thick and a thin row on every chunk.
      *
      * @param extentManagers how many, besides those of {@link #limits()}.
-     * @return the limits.
      */
     public Limits limits(final int extentManagers) {
         final Limits few = limits();

@@ -36,20 +36,12 @@ public final class Frames {
     private final SpaceQueryEncoder space = new SpaceQueryEncoder();
     private long correlationId;
 
-    /**
-     * Frames of one sender.
-     *
-     * @param identity which knows its cluster.
-     */
+    /** Frames of one sender. */
     public Frames(final CommandIdentity identity) {
         this.identity = identity;
     }
 
-    /**
-     * The number of the frame that was encoded last.
-     *
-     * @return correlation id.
-     */
+    /** The number of the frame that was encoded last. */
     public long correlationId() {
         return correlationId;
     }
@@ -57,25 +49,13 @@ public final class Frames {
     /**
      * Registers the node of a chunk.
      *
-     * @param buffer to fill.
-     * @param shape  of the fleet.
-     * @param index  of the chunk, from 0.
-     * @return length.
+     * @param index of the chunk, from 0.
      */
     public int registerNode(final MutableDirectBuffer buffer, final FleetShape shape, final int index) {
         return registerNode(buffer, "n" + index, shape.ip(index), shape.zone(index), shape.rack(index));
     }
 
-    /**
-     * Registers a node.
-     *
-     * @param buffer  to fill.
-     * @param name    of the node.
-     * @param address of the node.
-     * @param zone    where it stands.
-     * @param rack    in the zone.
-     * @return length.
-     */
+    /** Registers a node. */
     public int registerNode(
             final MutableDirectBuffer buffer,
             final String name,
@@ -91,23 +71,13 @@ public final class Frames {
     /**
      * Registers a chunk in the default pool.
      *
-     * @param buffer to fill.
-     * @param shape  of the fleet.
-     * @param index  of the chunk, from 0.
-     * @return length.
+     * @param index of the chunk, from 0.
      */
     public int registerChunk(final MutableDirectBuffer buffer, final FleetShape shape, final int index) {
         return registerChunk(buffer, shape.ip(index), shape.capacityBytes(index));
     }
 
-    /**
-     * Registers a chunk in the default pool.
-     *
-     * @param buffer        to fill.
-     * @param address       of its node.
-     * @param capacityBytes raw.
-     * @return length.
-     */
+    /** Registers a chunk in the default pool. */
     public int registerChunk(final MutableDirectBuffer buffer, final String address, final long capacityBytes) {
         final RegisterChunkEncoder encoder = registrations
                 .chunk(buffer, IpAddresses.parse(address), 10_000, "")
@@ -119,11 +89,7 @@ public final class Frames {
     /**
      * A chunk is alive and offers its capacity. Allocates nothing.
      *
-     * @param buffer        to fill.
-     * @param chunk         id.
-     * @param fence         last fence, or -1.
-     * @param capacityBytes of the CAPACITY tier.
-     * @return length.
+     * @param fence last fence, or -1.
      */
     public int keepAlive(
             final MutableDirectBuffer buffer, final int chunk, final long fence, final long capacityBytes) {
@@ -132,27 +98,14 @@ public final class Frames {
         return length(alive.encodedLength());
     }
 
-    /**
-     * Makes an extent manager known, incarnation 1.
-     *
-     * @param buffer to fill.
-     * @param em     id.
-     * @return length.
-     */
+    /** Makes an extent manager known, incarnation 1. */
     public int connectEm(final MutableDirectBuffer buffer, final int em) {
         final ConnectEmEncoder encoder = Blank.message(new ConnectEmEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next(), em, 1);
         return length(encoder.encodedLength());
     }
 
-    /**
-     * Changes what the cluster agrees on.
-     *
-     * @param buffer to fill.
-     * @param key    of the setting.
-     * @param value  in its unit.
-     * @return length.
-     */
+    /** Changes what the cluster agrees on. */
     public int configure(final MutableDirectBuffer buffer, final ConfigKey key, final long value) {
         final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
@@ -162,11 +115,7 @@ public final class Frames {
     /**
      * Asks for thick extents of three replicas under space version 1, as one item. Allocates nothing.
      *
-     * @param buffer       to fill.
-     * @param em           id.
-     * @param extents      how many.
      * @param segmentBytes nominal size of a segment; 0: the extent size.
-     * @return length.
      */
     public int reserve(final MutableDirectBuffer buffer, final int em, final int extents, final long segmentBytes) {
         identity.writeTo(reserve.wrap(buffer, 1), next(), em, 1);
@@ -174,16 +123,7 @@ public final class Frames {
         return length(reserve.encodedLength());
     }
 
-    /**
-     * Gives the oldest extents back. Allocates nothing.
-     *
-     * @param buffer       to fill.
-     * @param em           id.
-     * @param segmentBytes nominal size of a segment.
-     * @param grants       to take the extents from.
-     * @param extents      how many.
-     * @return length.
-     */
+    /** Gives the oldest extents back. Allocates nothing. */
     public int free(
             final MutableDirectBuffer buffer,
             final int em,
@@ -197,13 +137,7 @@ public final class Frames {
         return length(free.encodedLength());
     }
 
-    /**
-     * Asks for the space of one chunk. Allocates nothing.
-     *
-     * @param buffer to fill.
-     * @param chunk  id.
-     * @return length.
-     */
+    /** Asks for the space of one chunk. Allocates nothing. */
     public int querySpace(final MutableDirectBuffer buffer, final int chunk) {
         Blank.message(space, buffer, header);
         identity.writeTo(space.header(), next());

@@ -24,12 +24,7 @@ public final class Grants {
         mask = chunks.length - 1;
     }
 
-    /**
-     * Takes the locations of a reply.
-     *
-     * @param reply to read through.
-     * @return false if anything was refused; what was granted is taken.
-     */
+    /** Takes the locations of a reply: false if anything was refused; what was granted is taken. */
     public boolean add(final ReserveForAllocationReplyDecoder reply) {
         boolean whole = true;
         for (final ReserveForAllocationReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); ) {
@@ -46,11 +41,7 @@ public final class Grants {
         return whole;
     }
 
-    /**
-     * Takes the oldest segment out.
-     *
-     * @return chunk id.
-     */
+    /** Takes the oldest segment out. */
     public int takeSegment() {
         if (head == tail) {
             throw new IllegalStateException("nothing is granted that could be given back");
@@ -58,11 +49,7 @@ public final class Grants {
         return chunks[(int) head++ & mask];
     }
 
-    /**
-     * Extents in the ring.
-     *
-     * @return how many.
-     */
+    /** Extents in the ring. */
     public int extents() {
         return (int) (tail - head) / REPLICAS;
     }

@@ -11,11 +11,7 @@ public final class OkCommander implements Commander {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder();
 
-    /**
-     * Looks at the answers of another.
-     *
-     * @param commander to send with.
-     */
+    /** Looks at the answers of another. */
     public OkCommander(final Commander commander) {
         this.commander = commander;
     }

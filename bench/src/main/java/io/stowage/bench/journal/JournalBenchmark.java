@@ -41,9 +41,7 @@ public final class JournalBenchmark {
     /**
      * Runs it, and leaves nothing behind.
      *
-     * @param options  how.
      * @param progress told what goes on, a line a step.
-     * @return the figures.
      */
     public static JournalReport run(final JournalOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory())) {

@@ -12,7 +12,6 @@ import java.util.Locale;
  * @param commits    of each size of a batch.
  * @param options    how it was measured.
  * @param fileSystem type of the file system.
- * @param machine    on what.
  */
 public record JournalReport(
         List<Append> appends, List<Commit> commits, JournalOptions options, String fileSystem, Machine machine) {
@@ -49,11 +48,7 @@ public record JournalReport(
      */
     public record Commit(int batch, double floorPerSecond, double ownPerSecond, double share) {}
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table append = new Table(
                 "commands a batch", "ours / copy", "ours / Chronicle", "copy ns", "Chronicle ns", "ours ns", "target");

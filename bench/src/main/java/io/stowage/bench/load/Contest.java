@@ -13,12 +13,7 @@ public final class Contest {
     private final List<Sample> server = new ArrayList<>();
     private final List<Sample> echo = new ArrayList<>();
 
-    /**
-     * A kind of load.
-     *
-     * @param load its name.
-     * @param loop how it is made.
-     */
+    /** A kind of load. */
     public Contest(final String load, final Loop loop) {
         this.load = load;
         this.loop = loop;
@@ -28,21 +23,12 @@ public final class Contest {
         return load;
     }
 
-    /**
-     * How the load is made.
-     *
-     * @return the loop.
-     */
+    /** How the load is made. */
     public Loop loop() {
         return loop;
     }
 
-    /**
-     * Takes a round.
-     *
-     * @param ofServer what the server showed.
-     * @param ofEcho   what the echo showed.
-     */
+    /** Takes a round. */
     public void add(final Sample ofServer, final Sample ofEcho) {
         server.add(ofServer);
         echo.add(ofEcho);
@@ -51,11 +37,7 @@ public final class Contest {
     /**
      * Server over echo, round by round, for each round has its own noise.
      *
-     * @param name         of the figure.
-     * @param figure       of a sample.
-     * @param target       that the median should keep.
      * @param lessIsBetter whether the median must not exceed it, or must reach it.
-     * @return the ratio.
      */
     public LoadReport.Ratio ratio(
             final String name, final ToDoubleFunction<Sample> figure, final double target, final boolean lessIsBetter) {
@@ -90,11 +72,7 @@ public final class Contest {
         return all;
     }
 
-    /**
-     * Figures of server and echo, over all rounds.
-     *
-     * @return both.
-     */
+    /** Figures of server and echo, over all rounds. */
     public List<LoadReport.Figures> figures() {
         return List.of(figures("server", server), figures("echo", echo));
     }

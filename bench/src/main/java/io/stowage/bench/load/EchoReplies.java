@@ -11,9 +11,6 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The bytes that the echo answers: those of the server's own replies, one to a reservation and one to a free, with the
  * correlation id of the request.
- *
- * @param reserved frame.
- * @param freed    frame.
  */
 public record EchoReplies(DirectBuffer reserved, DirectBuffer freed) {
     private static final int REQUEST_CORRELATION_OFFSET =
@@ -21,14 +18,7 @@ public record EchoReplies(DirectBuffer reserved, DirectBuffer freed) {
     private static final int REPLY_CORRELATION_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + ReplyHeaderEncoder.correlationIdEncodingOffset();
 
-    /**
-     * Copies the reply to a request to a buffer.
-     *
-     * @param target  gets it.
-     * @param request with the frame that is answered.
-     * @param offset  of that frame.
-     * @return length of the reply, bytes.
-     */
+    /** Copies the reply to a request to a buffer: length of the reply, bytes. */
     public int copyTo(final MutableDirectBuffer target, final DirectBuffer request, final int offset) {
         final int templateId =
                 request.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)

@@ -6,22 +6,10 @@ import org.agrona.DirectBuffer;
 
 /** One end of a channel: to the server, or to the echo. Single-threaded. */
 public interface Link extends AutoCloseable {
-    /**
-     * Offers a frame.
-     *
-     * @param buffer with the frame.
-     * @param offset of it.
-     * @param length of it, bytes.
-     * @return positive if it was taken.
-     */
+    /** Offers a frame: positive if it was taken. */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /**
-     * Hands over what arrived.
-     *
-     * @param frames told of each.
-     * @return how much was done.
-     */
+    /** Hands over what arrived. */
     int poll(FrameHandler frames);
 
     @Override
@@ -31,7 +19,6 @@ public interface Link extends AutoCloseable {
      * A session with a server.
      *
      * @param session open; closed with the link.
-     * @return a link.
      */
     static Link of(final StowageClient session) {
         return new Link() {

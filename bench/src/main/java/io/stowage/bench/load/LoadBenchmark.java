@@ -67,9 +67,7 @@ public final class LoadBenchmark implements AutoCloseable {
     /**
      * Runs it, and leaves nothing behind.
      *
-     * @param options  how.
      * @param progress told what goes on, a line a step.
-     * @return the figures.
      * @throws BenchException if a command was refused, not answered, or the server stopped.
      */
     public static LoadReport run(final LoadOptions options, final PrintStream progress) {

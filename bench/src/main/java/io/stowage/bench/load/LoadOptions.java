@@ -64,11 +64,7 @@ public record LoadOptions(
         return (int) Math.max(MIN_ROUNDS, seconds / SLICES_PER_ROUND);
     }
 
-    /**
-     * Time of one turn.
-     *
-     * @return nanoseconds.
-     */
+    /** Time of one turn, nanoseconds. */
     public long sliceNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds() * SLICES_PER_ROUND);
     }

@@ -9,10 +9,8 @@ import java.util.Locale;
  * What a run showed.
  *
  * @param ratios  server over echo: what to look at first, for both had the same machine at nearly the same time.
- * @param figures of both.
  * @param garbage of the server's thread.
  * @param setup   under what conditions.
- * @param machine on what.
  */
 public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garbage, Setup setup, Machine machine) {
     private static final double NS_PER_MICRO = 1_000.0;
@@ -39,14 +37,11 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
     /**
      * Figures of one kind of load, over all rounds.
      *
-     * @param load              which.
      * @param of                server or echo.
      * @param roundTrips        of reservations that were timed.
-     * @param p50Ns             median, nanoseconds.
      * @param p90Ns             90th percentile, nanoseconds.
      * @param p99Ns             99th percentile, nanoseconds.
      * @param p999Ns            99.9th percentile, nanoseconds.
-     * @param maxNs             longest, nanoseconds.
      * @param commands          answered, half of them reservations and half of them frees.
      * @param commandsPerSecond answered a second.
      */
@@ -65,8 +60,7 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
     /**
      * What the server's thread left on the heap after warm-up, with Aeron, journal and replies.
      *
-     * @param commands answered.
-     * @param bytes    allocated by the thread.
+     * @param bytes allocated by the thread.
      */
     public record Garbage(long commands, long bytes) {}
 
@@ -113,11 +107,7 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             double stallsPerSecond,
             double loadAverageAtTheEnd) {}
 
-    /**
-     * The report for people: ratios first.
-     *
-     * @return lines.
-     */
+    /** The report for people: ratios first. */
     public String text() {
         final Table ratioTable = new Table("server / echo", "median", "min", "max", "target", "");
         for (final Ratio each : ratios) {

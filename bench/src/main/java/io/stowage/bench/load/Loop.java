@@ -5,22 +5,10 @@ import org.HdrHistogram.Histogram;
 /** A way to load a server. Every loop leaves nothing in flight. */
 @FunctionalInterface
 public interface Loop {
-    /**
-     * Loads for a slice of time.
-     *
-     * @param traffic    to drive.
-     * @param durationNs of the slice, nanoseconds.
-     * @return what was seen.
-     */
+    /** Loads for a slice of time. */
     Sample run(Traffic traffic, long durationNs);
 
-    /**
-     * One command at a time: the next leaves when the reply is there. Round trips of reservations.
-     *
-     * @param traffic    to drive.
-     * @param durationNs of the slice, nanoseconds.
-     * @return what was seen.
-     */
+    /** One command at a time: the next leaves when the reply is there. Round trips of reservations. */
     static Sample roundTrips(final Traffic traffic, final long durationNs) {
         final Histogram latencies = Sample.histogram();
         final long startNs = System.nanoTime();
@@ -38,12 +26,7 @@ public interface Loop {
         return new Sample(latencies, traffic.received() - answeredBefore, nowNs - startNs);
     }
 
-    /**
-     * As many commands a second as go through while up to a window of them is in flight.
-     *
-     * @param window commands in flight.
-     * @return the loop.
-     */
+    /** As many commands a second as go through while up to a window of them is in flight. */
     static Loop pipeline(final int window) {
         return (traffic, durationNs) -> {
             final long startNs = System.nanoTime();
@@ -60,21 +43,12 @@ public interface Loop {
 
     /**
      * Commands at a fixed rate, whether or not replies come; a latency counts from the moment at which its command was due.
-     *
-     * @param commandsPerSecond rate.
-     * @return the loop.
      */
     static Loop rate(final int commandsPerSecond) {
         return new RateLoop(commandsPerSecond);
     }
 
-    /**
-     * Sends a number of commands, up to a window of them in flight, and waits for all replies.
-     *
-     * @param traffic  to drive.
-     * @param commands to send.
-     * @param window   of them in flight.
-     */
+    /** Sends a number of commands, up to a window of them in flight, and waits for all replies. */
     static void send(final Traffic traffic, final long commands, final int window) {
         final long last = traffic.received() + commands;
         while (traffic.received() < last) {

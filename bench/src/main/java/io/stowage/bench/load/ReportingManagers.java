@@ -26,14 +26,7 @@ public final class ReportingManagers {
 
     private ReportingManagers() {}
 
-    /**
-     * One of them, from its first message to its last.
-     *
-     * @param session which names it.
-     * @param chunks  ids.
-     * @param idle    between its steps.
-     * @return rows that the server took.
-     */
+    /** One of them, from its first message to its last. */
     public static long report(final SessionContext session, final int[] chunks, final IdleStrategy idle) {
         final ExtentLedger ledger = new ExtentLedger(CLASSES.length * chunks.length);
         for (final int chunk : chunks) {

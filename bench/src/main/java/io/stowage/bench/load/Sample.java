@@ -7,7 +7,6 @@ import org.HdrHistogram.Histogram;
  * What one slice of time showed.
  *
  * @param latenciesNs round trips of reservations, nanoseconds; empty where they were not measured.
- * @param commands    answered.
  * @param elapsedNs   time that they took, nanoseconds.
  */
 public record Sample(Histogram latenciesNs, long commands, long elapsedNs) {
@@ -32,11 +31,7 @@ public record Sample(Histogram latenciesNs, long commands, long elapsedNs) {
         return latenciesNs.getValueAtPercentile(percentile);
     }
 
-    /**
-     * How fast they were answered.
-     *
-     * @return commands a second.
-     */
+    /** How fast they were answered. */
     public double commandsPerSecond() {
         return commands * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
     }

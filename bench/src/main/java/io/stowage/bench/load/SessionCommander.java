@@ -21,12 +21,7 @@ public final class SessionCommander implements Commander {
     private final UnsafeBuffer reply = new UnsafeBuffer(new byte[MAX_REPLY_LENGTH]);
     private boolean isAnswered;
 
-    /**
-     * Over an open session.
-     *
-     * @param session to send by.
-     * @param idle    between looks for the reply.
-     */
+    /** Over an open session. */
     public SessionCommander(final StowageClient session, final IdleStrategy idle) {
         this.session = session;
         this.idle = idle;

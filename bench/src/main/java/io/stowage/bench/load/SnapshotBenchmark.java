@@ -52,9 +52,7 @@ public final class SnapshotBenchmark {
     /**
      * Runs it, and leaves nothing behind.
      *
-     * @param options  how.
      * @param progress told what goes on, a line a step.
-     * @return the figures.
      * @throws BenchException if a command was refused, not answered, or the server stopped.
      */
     public static SnapshotReport run(final SnapshotOptions options, final PrintStream progress) {

@@ -13,7 +13,6 @@ import java.util.Locale;
  * @param snapshotBytes of the newest snapshot.
  * @param snapshotMs    that it took to make one, median, milliseconds.
  * @param phases        without a snapshot, and while one is made.
- * @param machine       on what.
  */
 public record SnapshotReport(
         SnapshotOptions options,
@@ -39,8 +38,6 @@ public record SnapshotReport(
      * @param p50Ns          of reservations, from the moment at which they were due, nanoseconds.
      * @param p99Ns          99th percentile, nanoseconds.
      * @param p999Ns         99.9th percentile, nanoseconds.
-     * @param maxNs          longest, nanoseconds.
-     * @param commands       answered.
      */
     public record Phase(
             String name,
@@ -52,11 +49,7 @@ public record SnapshotReport(
             long maxNs,
             long commands) {}
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table = new Table(
                 "the loop", "longest pause ms", "of all rounds", "p50 us", "p99 us", "p99.9 us", "max us", "commands");

@@ -59,14 +59,7 @@ public final class Traffic {
     private @Nullable UnsafeBuffer reservedFrame;
     private @Nullable UnsafeBuffer freedFrame;
 
-    /**
-     * Traffic of a fleet's measured extent manager.
-     *
-     * @param link        to send by.
-     * @param frames      to send.
-     * @param idle        when nothing is there to do.
-     * @param healthCheck throws where waiting has become pointless.
-     */
+    /** Traffic of a fleet's measured extent manager. */
     public Traffic(final Link link, final Frames frames, final IdleStrategy idle, final Runnable healthCheck) {
         this.link = link;
         this.frames = frames;
@@ -157,11 +150,7 @@ public final class Traffic {
         return received;
     }
 
-    /**
-     * Copies of the first reply of each kind, for the echo.
-     *
-     * @return both.
-     */
+    /** Copies of the first reply of each kind, for the echo. */
     public EchoReplies replies() {
         final UnsafeBuffer reservedReply = reservedFrame;
         final UnsafeBuffer freedReply = freedFrame;

@@ -79,11 +79,7 @@ public class ChunkBenchmark implements ReplySink {
         rig().close();
     }
 
-    /**
-     * The next chunk keeps alive and takes its new fence.
-     *
-     * @return the fence.
-     */
+    /** The next chunk keeps alive and takes its new fence. */
     @Benchmark
     public long keepAlive() {
         final EngineRig engine = rig();
@@ -93,11 +89,7 @@ public class ChunkBenchmark implements ReplySink {
         return answer;
     }
 
-    /**
-     * Somebody looks at the space of the next chunk.
-     *
-     * @return its free bytes.
-     */
+    /** Somebody looks at the space of the next chunk: its free bytes. */
     @Benchmark
     public long spaceView() {
         final EngineRig engine = rig();

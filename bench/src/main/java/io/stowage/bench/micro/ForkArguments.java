@@ -33,11 +33,7 @@ public final class ForkArguments {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), TAKEN);
     }
 
-    /**
-     * What a JVM has besides where it runs our code, as servers do.
-     *
-     * @return arguments of this JVM that concern the compiler.
-     */
+    /** What a JVM has besides where it runs our code, as servers do: arguments of this JVM that concern the compiler. */
     public static List<String> compiler() {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(COMPILER));
     }

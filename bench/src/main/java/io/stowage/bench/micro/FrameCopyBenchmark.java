@@ -45,11 +45,7 @@ public class FrameCopyBenchmark {
     /** Encodes the frames; called by JMH. */
     public FrameCopyBenchmark() {}
 
-    /**
-     * The floor: copies request and reply.
-     *
-     * @return last word copied.
-     */
+    /** The floor: copies request and reply. */
     @Benchmark
     public long copy() {
         target.putBytes(0, request, 0, requestLength);
@@ -57,11 +53,7 @@ public class FrameCopyBenchmark {
         return target.getLong(requestLength);
     }
 
-    /**
-     * Encodes the request and decodes the reply.
-     *
-     * @return sum over what was decoded.
-     */
+    /** Encodes the request and decodes the reply. */
     @Benchmark
     public long encodeAndDecode() {
         final int length = frames.reserve(request, Fleet.MEASURED_EM, 1, EXTENT_BYTES);

@@ -38,9 +38,6 @@ public final class MicroBenchmarks {
     /**
      * Runs them, one after the other.
      *
-     * @param options  how.
-     * @param progress told what JMH has to say.
-     * @return the figures.
      * @throws BenchException if there is nothing to run or a benchmark failed.
      */
     public static MicroReport run(final MicroOptions options, final PrintStream progress) {
@@ -53,9 +50,7 @@ public final class MicroBenchmarks {
     /**
      * Has JMH run benchmarks with the profilers of garbage and of the share of the processor.
      *
-     * @param options  how; {@code include} says which.
-     * @param progress told what JMH has to say.
-     * @return what JMH saw.
+     * @param options how; {@code include} says which.
      * @throws BenchException if there is nothing to run or a benchmark failed.
      */
     public static Collection<RunResult> measure(final MicroOptions options, final PrintStream progress) {
@@ -107,9 +102,7 @@ public final class MicroBenchmarks {
     /**
      * The row of one benchmark.
      *
-     * @param run     what JMH saw.
      * @param floorNs processor's time of the copy of a reservation's bytes, nanoseconds; 0: not measured.
-     * @return the figures.
      */
     public static MicroResult result(final RunResult run, final double floorNs) {
         final Result<?> time = run.getPrimaryResult();

@@ -17,11 +17,7 @@ public record MicroOptions(
     /** Everything. */
     public static final String ALL = "io\\.stowage\\.bench\\.micro\\..*";
 
-    /**
-     * Long enough for figures.
-     *
-     * @return three forks of five seconds at 100, 1,000 and 10,000 chunks.
-     */
+    /** Long enough for figures: three forks of five seconds at 100, 1,000 and 10,000 chunks. */
     public static MicroOptions full() {
         return new MicroOptions(List.of(100, 1_000, 10_000), ALL, 3, 5, 1_000, false);
     }

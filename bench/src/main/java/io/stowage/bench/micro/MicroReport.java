@@ -12,7 +12,6 @@ import java.util.Locale;
  * @param garbageFree  whether every benchmark stayed below a byte an operation.
  * @param jvmArguments of the JVMs that measured.
  * @param options      how it was measured.
- * @param machine      on what.
  */
 public record MicroReport(
         List<MicroResult> results,
@@ -26,11 +25,7 @@ public record MicroReport(
         jvmArguments = List.copyOf(jvmArguments);
     }
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table =
                 new Table("benchmark", "chunks", "ns/op", "+-", "best ns", "on cpu", "cpu ns/op", "B/op", "x copy");

@@ -36,11 +36,7 @@ public record MicroResult(
      */
     public static final double HARNESS_BYTES = 64 << 10;
 
-    /**
-     * Whether the hot path makes garbage.
-     *
-     * @return true from a byte an operation on, if they make more in an iteration than JMH itself may.
-     */
+    /** Whether the hot path makes garbage: true from a byte an operation on, if they make more in an iteration than JMH itself may. */
     public boolean makesGarbage() {
         return !(bytesPerOp < GARBAGE_LIMIT_BYTES) && !(bytesPerOp * operations < HARNESS_BYTES);
     }

@@ -90,11 +90,7 @@ public class ReserveBenchmark {
         }
     }
 
-    /**
-     * Reserves one extent a request.
-     *
-     * @param burst engine.
-     */
+    /** Reserves one extent a request. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserve(final Burst burst) {
@@ -104,11 +100,7 @@ public class ReserveBenchmark {
         }
     }
 
-    /**
-     * Reserves one extent, and gives the oldest of the window back.
-     *
-     * @param window engine.
-     */
+    /** Reserves one extent, and gives the oldest of the window back. */
     @Benchmark
     public void reserveAndFree(final Window window) {
         final ReserveRig rig = window.rig();
@@ -116,11 +108,7 @@ public class ReserveBenchmark {
         rig.free(1);
     }
 
-    /**
-     * Reserves 100 extents in one request, and gives 100 back in another; per extent.
-     *
-     * @param window engine.
-     */
+    /** Reserves 100 extents in one request, and gives 100 back in another; per extent. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void reserveAndFreeBatch(final Window window) {

@@ -67,14 +67,7 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
         start();
     }
 
-    /**
-     * Runs all cases.
-     *
-     * @param nodes    that probe each other.
-     * @param periods  of each case.
-     * @param progress for people.
-     * @return what was seen.
-     */
+    /** Runs all cases. */
     public static NetworkReport run(final int nodes, final int periods, final PrintStream progress) {
         final List<Result> results = new ArrayList<>();
         double judgeMs = 0;

@@ -17,29 +17,18 @@ public record NetworkReport(int nodes, int chunks, List<Result> results, double 
     /**
      * A case.
      *
-     * @param name        short.
-     * @param description for people.
      * @param wronglyIsolated healthy nodes that were isolated at any time.
-     * @param sick        nodes that were to be found.
-     * @param found       of these.
-     * @param periods     until the last of them was isolated.
+     * @param sick            nodes that were to be found.
+     * @param periods         until the last of them was isolated.
      */
     public record Result(String name, String description, int wronglyIsolated, int sick, int found, int periods) {}
 
-    /**
-     * Whether a healthy node was isolated, or a poor one not.
-     *
-     * @return true: the run has failed.
-     */
+    /** Whether a healthy node was isolated, or a poor one not: true: the run has failed. */
     public boolean isBroken() {
         return results.stream().anyMatch(each -> each.wronglyIsolated > 0 || each.found < each.sick);
     }
 
-    /**
-     * For people.
-     *
-     * @return tables.
-     */
+    /** For people. */
     public String text() {
         final Table table = new Table(
                 String.format(Locale.ROOT, "%,d nodes, %,d chunks", nodes, chunks),

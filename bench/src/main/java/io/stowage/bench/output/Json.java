@@ -10,12 +10,7 @@ public final class Json {
 
     private Json() {}
 
-    /**
-     * The text of a value.
-     *
-     * @param value record, list or figure.
-     * @return JSON.
-     */
+    /** The text of a value. */
     public static String text(final Object value) {
         return MAPPER.writeValueAsString(value);
     }

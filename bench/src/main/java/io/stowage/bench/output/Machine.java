@@ -18,11 +18,7 @@ public record Machine(int processors, String processor, String system, String ja
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final String MODEL = "model name";
 
-    /**
-     * This machine, now.
-     *
-     * @return what it is and how busy.
-     */
+    /** This machine, now. */
     public static Machine now() {
         return new Machine(
                 Runtime.getRuntime().availableProcessors(),
@@ -32,11 +28,7 @@ public record Machine(int processors, String processor, String system, String ja
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /**
-     * One line for people.
-     *
-     * @return all of it.
-     */
+    /** One line for people. */
     public String describe() {
         return processors + " x " + (processor.isEmpty() ? "unknown processor" : processor) + ", " + system + ", "
                 + java + ", load average " + loadAverage;

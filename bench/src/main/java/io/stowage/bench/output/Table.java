@@ -11,11 +11,7 @@ public final class Table {
     private final Column[] columns;
     private final List<Object[]> rows = new ArrayList<>();
 
-    /**
-     * An empty table.
-     *
-     * @param titles of the columns.
-     */
+    /** An empty table. */
     public Table(final String... titles) {
         columns = new Column[titles.length];
         for (int i = 0; i < titles.length; i++) {
@@ -24,20 +20,12 @@ public final class Table {
         }
     }
 
-    /**
-     * Adds a row.
-     *
-     * @param cells one for each column.
-     */
+    /** Adds a row. */
     public void row(final Object... cells) {
         rows.add(cells.clone());
     }
 
-    /**
-     * The table as text.
-     *
-     * @return lines.
-     */
+    /** The table as text. */
     public String text() {
         return AsciiTable.getTable(AsciiTable.NO_BORDERS, columns, rows.toArray(Object[][]::new));
     }

@@ -58,13 +58,7 @@ public final class PlacementBenchmark {
         }
     }
 
-    /**
-     * Measures.
-     *
-     * @param options  how.
-     * @param progress told what is going on.
-     * @return the figures.
-     */
+    /** Measures. */
     public static PlacementReport run(final PlacementOptions options, final PrintStream progress) {
         return new PlacementBenchmark(options, progress).run();
     }

@@ -16,12 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timings      of all policies, cluster by cluster.
  * @param fillings     of all policies.
- * @param feasibility  of ours.
  * @param unequalSites what these hold, by ours and by the rules of others.
  * @param targets      row by row.
  * @param notes        on what was left out.
  * @param options      how it was measured.
- * @param machine      on what.
  */
 public record PlacementReport(
         List<Timing> timings,
@@ -52,11 +50,7 @@ public record PlacementReport(
         return targets.stream().anyMatch(Target::isBroken);
     }
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final StringBuilder text = new StringBuilder(timeTable().text())
                 .append(

@@ -34,21 +34,13 @@ public record Target(
             this.sign = sign;
         }
 
-        /**
-         * For people.
-         *
-         * @return a sign.
-         */
+        /** For people. */
         public String sign() {
             return sign;
         }
     }
 
-    /**
-     * Whether it was reached.
-     *
-     * @return "met", "missed", or "not measured".
-     */
+    /** Whether it was reached. */
     public String outcome() {
         if (measured == null || Double.isNaN(limit)) {
             return "not measured";
@@ -61,11 +53,7 @@ public record Target(
         return isMet ? "met" : "missed";
     }
 
-    /**
-     * Whether an error shows here.
-     *
-     * @return true: the run has failed.
-     */
+    /** Whether an error shows here: true: the run has failed. */
     public boolean isBroken() {
         return isLaw && outcome().equals("missed");
     }

@@ -21,11 +21,7 @@ public final class RecoverBenchmark {
     /**
      * Runs all scenarios.
      *
-     * @param isQuick        whether they are small ones, whose figures mean nothing.
-     * @param seeds          runs of each, whose mean counts.
-     * @param extentManagers among which the extents are divided.
-     * @param progress       for people.
-     * @return what was seen.
+     * @param isQuick whether they are small ones, whose figures mean nothing.
      */
     public static RecoverReport run(
             final boolean isQuick, final int seeds, final int extentManagers, final PrintStream progress) {

@@ -21,7 +21,6 @@ public final class RecoverChart {
     /**
      * Writes the picture of a run.
      *
-     * @param report    of the run.
      * @param directory to write to; made where it is not there.
      */
     public static void write(final RecoverReport report, final Path directory) {

@@ -16,8 +16,6 @@ public record RecoverReport(int extentManagers, List<Result> results) {
     /**
      * A scenario and how everybody did.
      *
-     * @param scenario     short name.
-     * @param description  for people.
      * @param copies       segments to rebuild.
      * @param bound        the shortest time possible, in times that one copy takes.
      * @param time         by who rebuilt it, the time until all was redundant, over the bound.
@@ -41,20 +39,12 @@ public record RecoverReport(int extentManagers, List<Result> results) {
             int mostSlots,
             int slots) {}
 
-    /**
-     * Whether more slots were held than there are.
-     *
-     * @return true: the run has failed.
-     */
+    /** Whether more slots were held than there are: true: the run has failed. */
     public boolean isBroken() {
         return results.stream().anyMatch(each -> each.mostSlots > each.slots);
     }
 
-    /**
-     * For people.
-     *
-     * @return tables.
-     */
+    /** For people. */
     public String text() {
         final Table times = new Table(
                 "time / shortest possible",

@@ -5,9 +5,6 @@ import java.util.List;
 /**
  * A cluster, and what it loses.
  *
- * @param name             short.
- * @param description      for people.
- * @param racks            how many.
  * @param chunksPerRack    one on each node.
  * @param segmentsPerChunk before the loss.
  * @param slots            of a chunk.

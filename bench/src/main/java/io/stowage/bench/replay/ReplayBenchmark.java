@@ -31,12 +31,9 @@ public final class ReplayBenchmark {
     /**
      * Runs it, and leaves nothing behind.
      *
-     * @param chunks    in the fleet.
-     * @param commands  of each mix.
      * @param rounds    that count; one more warms up.
      * @param directory for the journals; null: a temporary one.
      * @param progress  told what goes on, a line a step.
-     * @return the figures.
      * @throws BenchException if the replay does not give the state that was written.
      */
     public static ReplayReport run(

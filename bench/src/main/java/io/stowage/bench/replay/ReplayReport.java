@@ -8,10 +8,8 @@ import java.util.Locale;
 /**
  * Replay beside reading.
  *
- * @param rows    of each mix.
- * @param chunks  in the fleet.
- * @param rounds  that counted.
- * @param machine on what.
+ * @param rows   of each mix.
+ * @param chunks in the fleet.
  */
 public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machine) {
     private static final double SHARE_TARGET = 0.3;
@@ -33,11 +31,7 @@ public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machi
      */
     public record Row(Mix mix, long commands, double readPerSecond, double replayPerSecond, double share) {}
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table =
                 new Table("journal of", "replay / reading", "replay, M/s", "reading, M/s", "commands", "target");

@@ -20,7 +20,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Writes the journal of a fleet at work, as the server would: every command applied, and in batches.
  *
- * @param commands  in it.
  * @param stateHash at its end.
  */
 record WrittenJournal(long commands, long stateHash) {

@@ -21,10 +21,8 @@ public final class MemoryBenchmark {
     /**
      * Runs it.
      *
-     * @param chunks   in the cluster.
      * @param commands that the engine works through, in ten parts.
      * @param progress told what goes on, a line a step.
-     * @return the figures.
      */
     public static MemoryReport run(final int chunks, final long commands, final PrintStream progress) {
         final Machine machine = Machine.now();

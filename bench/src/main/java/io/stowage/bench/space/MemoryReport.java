@@ -13,11 +13,9 @@ import java.util.Locale;
  * @param offHeapBytes  of all tables and indexes, taken at start.
  * @param tables        rows of each.
  * @param heapBytes     used after a collection: before the work, and behind each part of it.
- * @param commands      worked through.
  * @param garbageBytes  allocated on the heap by the engine's thread meanwhile.
  * @param residentBytes of the whole process at the end; 0 where the system does not tell.
  * @param snapshot      of the state at the end.
- * @param machine       on what.
  */
 public record MemoryReport(
         int chunks,
@@ -42,17 +40,11 @@ public record MemoryReport(
     /**
      * A table.
      *
-     * @param name     of it.
-     * @param rows     in use.
      * @param capacity rows at most.
      */
     public record TableRow(String name, long rows, long capacity) {}
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final Table table = new Table("table", "rows", "capacity");
         for (final TableRow each : tables) {

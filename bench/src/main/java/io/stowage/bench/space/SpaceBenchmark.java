@@ -177,33 +177,19 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * The view of a chunk's space.
-     *
-     * @param cluster engine.
-     * @return free bytes.
-     */
+    /** The view of a chunk's space: free bytes. */
     @Benchmark
     public long view(final Cluster cluster) {
         return cluster.fixture().view();
     }
 
-    /**
-     * A keepalive with both tiers, whose measurements change, and with the last fence.
-     *
-     * @param cluster engine.
-     * @return the new fence.
-     */
+    /** A keepalive with both tiers, whose measurements change, and with the last fence. */
     @Benchmark
     public long keepAlive(final Cluster cluster) {
         return cluster.fixture().keepAlive();
     }
 
-    /**
-     * A reservation of one thick segment.
-     *
-     * @param burst engine.
-     */
+    /** A reservation of one thick segment. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveThick(final ThickReserved burst) {
@@ -212,11 +198,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * A reservation of one thin segment.
-     *
-     * @param burst engine.
-     */
+    /** A reservation of one thin segment. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveThin(final ThinReserved burst) {
@@ -225,11 +207,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * One segment is given back.
-     *
-     * @param burst engine.
-     */
+    /** One segment is given back. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void free(final GivenBack burst) {
@@ -238,21 +216,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * A delta of one row.
-     *
-     * @param cluster engine.
-     */
+    /** A delta of one row. */
     @Benchmark
     public void delta(final Cluster cluster) {
         cluster.fixture().delta();
     }
 
-    /**
-     * One thick segment becomes thin.
-     *
-     * @param burst engine.
-     */
+    /** One thick segment becomes thin. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void updateProvision(final Thinned burst) {
@@ -261,11 +231,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * The destination of a reposition is reserved.
-     *
-     * @param burst engine.
-     */
+    /** The destination of a reposition is reserved. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveRx(final RxReserved burst) {
@@ -274,11 +240,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * The destination of a reposition is given back.
-     *
-     * @param burst engine.
-     */
+    /** The destination of a reposition is given back. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void freeRx(final RxGivenBack burst) {
@@ -287,11 +249,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /**
-     * A full report; {@link SpaceReport} gives its time for each row.
-     *
-     * @param cluster engine.
-     */
+    /** A full report; {@link SpaceReport} gives its time for each row. */
     @Benchmark
     public void report(final Cluster cluster) {
         cluster.fixture().report();

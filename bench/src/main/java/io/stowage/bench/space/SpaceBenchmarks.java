@@ -28,32 +28,18 @@ public final class SpaceBenchmarks {
     /**
      * How a full run is measured.
      *
-     * @param forks      JVMs for each row.
      * @param iterations measured in each of them at each size.
-     * @param include    regular expression on the operations' names.
-     * @return options.
      */
     public static MicroOptions full(final int forks, final int iterations, final String include) {
         return new MicroOptions(List.of(SMALL, LARGE), ALL + include, forks, 2 * iterations, 300, false);
     }
 
-    /**
-     * A run that shows that everything works; the times mean nothing.
-     *
-     * @param include regular expression on the operations' names.
-     * @return options.
-     */
+    /** A run that shows that everything works; the times mean nothing. */
     public static MicroOptions quick(final String include) {
         return new MicroOptions(List.of(SMALL, QUICK_LARGE), ALL + include, 1, 2, 50, true);
     }
 
-    /**
-     * Runs them.
-     *
-     * @param options  how.
-     * @param progress told what JMH has to say.
-     * @return the figures.
-     */
+    /** Runs them. */
     public static SpaceReport run(final MicroOptions options, final PrintStream progress) {
         final Machine machine = Machine.now();
         final List<SpaceResult> results = new ArrayList<>();

@@ -13,11 +13,9 @@ import java.util.function.Predicate;
 /**
  * All operations at both sizes.
  *
- * @param results of each.
  * @param ratios  of the sizes.
  * @param sizes   of the tables.
  * @param options how it was measured.
- * @param machine on what.
  */
 public record SpaceReport(
         List<SpaceResult> results, List<Ratio> ratios, List<TableSizes> sizes, MicroOptions options, Machine machine) {
@@ -34,7 +32,6 @@ public record SpaceReport(
     /**
      * What a large cluster costs over a small one.
      *
-     * @param operation name.
      * @param touch     which chunks it names.
      * @param small     in the small cluster.
      * @param large     in the large cluster.
@@ -70,22 +67,14 @@ public record SpaceReport(
                 && other.operation().equals(one.operation());
     }
 
-    /**
-     * Whether any operation makes garbage.
-     *
-     * @return true from a byte an operation on, if they make more in an iteration than JMH itself may.
-     */
+    /** Whether any operation makes garbage: true from a byte an operation on, if they make more in an iteration than JMH itself may. */
     public boolean makesGarbage() {
         return results.stream()
                 .anyMatch(each -> !(each.bytesPerOp() < MicroResult.GARBAGE_LIMIT_BYTES)
                         && !(each.bytesPerOp() * each.operations() < MicroResult.HARNESS_BYTES));
     }
 
-    /**
-     * The report for people.
-     *
-     * @return lines.
-     */
+    /** The report for people. */
     public String text() {
         final TableSizes small = sizes.getFirst();
         final TableSizes large = sizes.getLast();

@@ -3,7 +3,6 @@ package io.stowage.bench.space;
 /**
  * One operation at one size.
  *
- * @param operation  name.
  * @param touch      which chunks it names.
  * @param chunks     size of the fleet.
  * @param cpuNs      time of an operation on a processor, nanoseconds: that of the median iteration.

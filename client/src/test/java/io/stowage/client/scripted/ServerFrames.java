@@ -130,11 +130,7 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reserved.encodedLength();
     }
 
-    /**
-     * Sets the position of the log that replies are from.
-     *
-     * @param next of the next reply.
-     */
+    /** Sets the position of the log that replies are from. */
     public void position(final long next) {
         position = next;
     }

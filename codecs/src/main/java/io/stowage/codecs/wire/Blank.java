@@ -11,15 +11,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 public final class Blank {
     private Blank() {}
 
-    /**
-     * Begins a message.
-     *
-     * @param encoder of the message.
-     * @param buffer  to fill.
-     * @param header  flyweight of the sender.
-     * @param <E>     message.
-     * @return the encoder, behind the header.
-     */
+    /** Begins a message. */
     public static <E extends MessageEncoderFlyweight> E message(
             final E encoder, final MutableDirectBuffer buffer, final MessageHeaderEncoder header) {
         final int length = encoder.sbeBlockLength();

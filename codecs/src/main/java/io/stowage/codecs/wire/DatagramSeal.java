@@ -40,11 +40,8 @@ public final class DatagramSeal {
     /**
      * One end of a session that was opened by a handshake.
      *
-     * @param isServer  which end.
-     * @param secret    of the role; empty: none is configured, and the seal only finds damage.
-     * @param nonce     of the challenge.
-     * @param sessionId that the server gave.
-     * @param sender    id of the chunk, or 0.
+     * @param secret of the role; empty: none is configured, and the seal only finds damage.
+     * @param sender id of the chunk, or 0.
      */
     public DatagramSeal(
             final boolean isServer, final byte[] secret, final byte[] nonce, final long sessionId, final int sender) {
@@ -64,7 +61,6 @@ public final class DatagramSeal {
      * Writes what precedes a frame.
      *
      * @param datagram with the frame from {@link #FRAME_OFFSET} on.
-     * @param length   of the datagram, bytes.
      */
     public void seal(final byte[] datagram, final int length) {
         buffer.wrap(datagram);
@@ -78,8 +74,6 @@ public final class DatagramSeal {
     /**
      * Whether a datagram comes from the other end of the session, is whole, and newer than all that were taken before.
      *
-     * @param datagram that arrived.
-     * @param length   of it, bytes.
      * @return true once for each datagram.
      */
     public boolean opens(final byte[] datagram, final int length) {
@@ -96,25 +90,12 @@ public final class DatagramSeal {
         return true;
     }
 
-    /**
-     * Whether a datagram is the beginning of another one, sent back because nobody knew its session.
-     *
-     * @param datagram that arrived.
-     * @param length   of it, bytes.
-     * @param sent     the newest that was sent.
-     * @return true if the session is over.
-     */
+    /** Whether a datagram is the beginning of another one, sent back because nobody knew its session: true if the session is over. */
     public static boolean isReturned(final byte[] datagram, final int length, final byte[] sent) {
         return length == FRAME_OFFSET && Arrays.equals(datagram, 0, length, sent, 0, length);
     }
 
-    /**
-     * Whether a datagram belongs to a session, and does not open one.
-     *
-     * @param datagram that arrived.
-     * @param length   of it, bytes.
-     * @return whether it begins with a {@code Datagram}.
-     */
+    /** Whether a datagram belongs to a session, and does not open one: whether it begins with a {@code Datagram}. */
     public static boolean isOfSession(final byte[] datagram, final int length) {
         final UnsafeBuffer bytes = new UnsafeBuffer(datagram);
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(bytes, 0);

@@ -33,11 +33,7 @@ public final class DriverTime implements EpochClock {
     private long writtenMs;
     private long seenNs;
 
-    /**
-     * Time of a driver, which need not run yet.
-     *
-     * @param aeronDirectory of the driver.
-     */
+    /** Time of a driver, which need not run yet. */
     public DriverTime(final String aeronDirectory) {
         this(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
     }

@@ -23,11 +23,8 @@ public final class FreeWriter {
     /**
      * Begins a message without chunks, at offset 0 of a buffer.
      *
-     * @param buffer       to fill.
-     * @param isRx         whether destinations of repositions are given back, not places of new segments.
-     * @param version      space version that reserved the segments.
-     * @param spaceClass   number of {@link SpaceClasses}.
-     * @param segmentBytes nominal size of each segment.
+     * @param isRx       whether destinations of repositions are given back, not places of new segments.
+     * @param spaceClass number of {@link SpaceClasses}.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder wrap(
@@ -49,20 +46,12 @@ public final class FreeWriter {
                 .header();
     }
 
-    /**
-     * Adds a segment.
-     *
-     * @param id of its chunk.
-     */
+    /** Adds a segment. */
     public void chunk(final int id) {
         requireNonNull(chunks).next().chunk(id);
     }
 
-    /**
-     * Ends the message.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the message: length without the SBE header, bytes. */
     public int encodedLength() {
         requireNonNull(chunks).resetCountToIndex();
         return encoder.encodedLength();

@@ -52,13 +52,7 @@ public final class IpAddresses {
                 "'" + text + "' is not an IP address; write it like 10.0.0.1 or fd00::1", cause);
     }
 
-    /**
-     * Writes an address.
-     *
-     * @param high first word.
-     * @param low  second word.
-     * @return the usual text of the address.
-     */
+    /** Writes an address. */
     public static String format(final long high, final long low) {
         final byte[] bytes = isIpv4(high, low)
                 ? ByteBuffer.allocate(4).putInt((int) low).array()
@@ -70,13 +64,7 @@ public final class IpAddresses {
         }
     }
 
-    /**
-     * Whether the words hold an IPv4 address.
-     *
-     * @param high first word.
-     * @param low  second word.
-     * @return true for a mapped IPv4 address.
-     */
+    /** Whether the words hold an IPv4 address: true for a mapped IPv4 address. */
     public static boolean isIpv4(final long high, final long low) {
         return high == 0 && (low & 0xFFFF_FFFF_0000_0000L) == IPV4_PREFIX;
     }
@@ -84,8 +72,6 @@ public final class IpAddresses {
     /**
      * Whether an address can be that of one host: not that of nobody, as {@code 0.0.0.0}, nor of many.
      *
-     * @param high first word.
-     * @param low  second word.
      * @return false for what a host listens on, multicast and broadcast.
      */
     public static boolean isHost(final long high, final long low) {
@@ -96,12 +82,7 @@ public final class IpAddresses {
         return (high | low) != 0 && high >>> 56 != IPV6_MULTICAST;
     }
 
-    /**
-     * Whether something can listen on a port.
-     *
-     * @param port to look at.
-     * @return true from 1 to 65,535.
-     */
+    /** Whether something can listen on a port: true from 1 to 65,535. */
     public static boolean isPort(final int port) {
         return port > 0 && port <= MAX_PORT;
     }
@@ -109,8 +90,6 @@ public final class IpAddresses {
     /**
      * Refuses what would become another port in a message, which has two bytes for it.
      *
-     * @param port as somebody has told it.
-     * @return the same.
      * @throws IllegalArgumentException if it is below 0 or above 65,535.
      */
     public static int port(final int port) {

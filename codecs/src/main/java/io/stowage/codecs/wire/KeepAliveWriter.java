@@ -23,9 +23,7 @@ public final class KeepAliveWriter {
     /**
      * Begins a keepalive without tiers and peers, at offset 0 of a buffer.
      *
-     * @param buffer to fill.
-     * @param chunk  id.
-     * @param fence  newest that the chunk had before it measured; -1: none.
+     * @param fence newest that the chunk had before it measured; -1: none.
      * @return its header, to be filled by the sender, and its other fields, all zero.
      */
     public KeepAliveEncoder wrap(final MutableDirectBuffer buffer, final int chunk, final long fence) {
@@ -36,36 +34,21 @@ public final class KeepAliveWriter {
                 .fence(fence);
     }
 
-    /**
-     * Adds a tier that the chunk offers.
-     *
-     * @param tier       of the chunk.
-     * @param totalBytes its capacity.
-     * @return its other fields, all zero.
-     */
+    /** Adds a tier that the chunk offers: its other fields, all zero. */
     public TiersEncoder tier(final Tier tier, final long totalBytes) {
         final TiersEncoder next = requireNonNull(tiers).next();
         Blank.entry(encoder, TiersEncoder.sbeBlockLength());
         return next.tier(tier).total(totalBytes);
     }
 
-    /**
-     * Adds a chunk whose reachability was measured.
-     *
-     * @param chunk id of the peer.
-     * @return its other fields, all zero.
-     */
+    /** Adds a chunk whose reachability was measured: its other fields, all zero. */
     public PeersEncoder peer(final int chunk) {
         final PeersEncoder next = peers().next();
         Blank.entry(encoder, PeersEncoder.sbeBlockLength());
         return next.chunk(chunk);
     }
 
-    /**
-     * Ends the keepalive.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the keepalive: length without the SBE header, bytes. */
     public int encodedLength() {
         peers().resetCountToIndex();
         return encoder.encodedLength();

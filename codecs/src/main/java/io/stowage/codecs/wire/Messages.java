@@ -22,11 +22,7 @@ public final class Messages {
 
     private Messages() {}
 
-    /**
-     * All messages.
-     *
-     * @return names by template id.
-     */
+    /** All messages. */
     public static Map<Integer, String> names() {
         final Map<Integer, String> names = new TreeMap<>();
         final Matcher messages = MESSAGE.matcher(schema());
@@ -36,12 +32,7 @@ public final class Messages {
         return names;
     }
 
-    /**
-     * The class that reads a message.
-     *
-     * @param name of the message.
-     * @return its decoder.
-     */
+    /** The class that reads a message. */
     public static Class<?> decoder(final String name) {
         try {
             return Class.forName(MessageHeaderDecoder.class.getPackageName() + "." + name + DECODER);

@@ -35,12 +35,7 @@ public final class Protocol {
         return port == 0 ? 0 : port + 1;
     }
 
-    /**
-     * Whether two builds can talk to each other.
-     *
-     * @param version of the peer.
-     * @return true where the major versions are equal.
-     */
+    /** Whether two builds can talk to each other: true where the major versions are equal. */
     public static boolean isCompatible(final int version) {
         return version >>> 16 == VERSION >>> 16;
     }

@@ -14,12 +14,7 @@ public final class RegistrationWriter {
     /**
      * Writes a node.
      *
-     * @param buffer to fill.
-     * @param ip     of the node.
-     * @param name   for people.
-     * @param zone   where it stands.
-     * @param rack   in the zone.
-     * @param brick  in the rack; empty: none.
+     * @param brick in the rack; empty: none.
      * @return the message, whose header is to be filled by the sender.
      */
     public RegisterNodeEncoder node(
@@ -36,10 +31,7 @@ public final class RegistrationWriter {
     /**
      * Writes a chunk.
      *
-     * @param buffer to fill.
-     * @param ip     of its node.
-     * @param port   of the chunk.
-     * @param pool   that it belongs to; empty: the default pool.
+     * @param pool that it belongs to; empty: the default pool.
      * @return the message, whose header is to be filled by the sender, and whose other fields are zero.
      */
     public RegisterChunkEncoder chunk(

@@ -18,13 +18,7 @@ public final class ReportChecksum {
     /**
      * The word that a row adds to the checksum.
      *
-     * @param chunk      id.
      * @param spaceClass tier &lt;&lt; 2 | provision &lt;&lt; 1 | priority.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @param rxSegments count.
-     * @param rxBytes    nominal.
-     * @return the word to be added.
      */
     public static long ofRow(
             final int chunk,

@@ -32,13 +32,7 @@ public final class ReserveForAllocationWriter {
     private boolean isItemOpen;
     private int itemOffset;
 
-    /**
-     * Begins a request without items, at offset 0 of a buffer.
-     *
-     * @param buffer  to fill.
-     * @param version space version.
-     * @return the header, to be filled by the sender.
-     */
+    /** Begins a request without items, at offset 0 of a buffer: the header, to be filled by the sender. */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final long version) {
         // The count is put right at the end: the sender need not know it beforehand.
         items = Blank.message(encoder, buffer, messageHeader).itemsCount(ItemsEncoder.countMaxValue());
@@ -50,7 +44,6 @@ public final class ReserveForAllocationWriter {
     /**
      * Changes under which header and version the request is sent; the items stay as they are.
      *
-     * @param version space version.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder header(final long version) {
@@ -75,38 +68,22 @@ public final class ReserveForAllocationWriter {
                 .priority(SpaceClasses.priority(spaceClass));
     }
 
-    /**
-     * Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes.
-     *
-     * @return offset.
-     */
+    /** Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes. */
     public int itemOffset() {
         return itemOffset;
     }
 
-    /**
-     * Names a chunk that the last item must not use.
-     *
-     * @param chunk id.
-     */
+    /** Names a chunk that the last item must not use. */
     public void exclude(final int chunk) {
         exclude.addInt(chunk);
     }
 
-    /**
-     * Names a chunk that holds a segment of the last item's extent already.
-     *
-     * @param chunk id.
-     */
+    /** Names a chunk that holds a segment of the last item's extent already. */
     public void existing(final int chunk) {
         existing.addInt(chunk);
     }
 
-    /**
-     * Ends the request.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the request: length without the SBE header, bytes. */
     public int encodedLength() {
         closeItem();
         requireNonNull(items).resetCountToIndex();

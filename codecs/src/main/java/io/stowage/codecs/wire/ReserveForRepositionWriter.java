@@ -29,9 +29,7 @@ public final class ReserveForRepositionWriter {
     /**
      * Begins a request without items, at offset 0 of a buffer.
      *
-     * @param buffer  to fill.
-     * @param version space version.
-     * @param kind    why the segments are rebuilt on other chunks.
+     * @param kind why the segments are rebuilt on other chunks.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final long version, final RepositionKind kind) {
@@ -45,7 +43,6 @@ public final class ReserveForRepositionWriter {
     /**
      * Changes under which header and version the request is sent; the items stay as they are.
      *
-     * @param version space version.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder header(final long version) {
@@ -77,38 +74,22 @@ public final class ReserveForRepositionWriter {
                 .priority(SpaceClasses.priority(spaceClass));
     }
 
-    /**
-     * Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes.
-     *
-     * @return offset.
-     */
+    /** Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes. */
     public int itemOffset() {
         return itemOffset;
     }
 
-    /**
-     * Names a chunk with a healthy segment of the last item's extent.
-     *
-     * @param chunk id.
-     */
+    /** Names a chunk with a healthy segment of the last item's extent. */
     public void source(final int chunk) {
         sources.addInt(chunk);
     }
 
-    /**
-     * Names a chunk that the last item must not use.
-     *
-     * @param chunk id.
-     */
+    /** Names a chunk that the last item must not use. */
     public void exclude(final int chunk) {
         exclude.addInt(chunk);
     }
 
-    /**
-     * Ends the request.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the request: length without the SBE header, bytes. */
     public int encodedLength() {
         closeItem();
         requireNonNull(items).resetCountToIndex();

@@ -43,7 +43,6 @@ public final class SecretsReader {
     /**
      * Reads the secrets.
      *
-     * @param file to be read.
      * @return the secrets by their owner, which is the name of a {@link Role} or that of a member; at least one.
      * @throws IOException if it is missing, readable by others, or not well formed; the message says what to do.
      */

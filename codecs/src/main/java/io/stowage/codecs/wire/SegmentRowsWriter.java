@@ -26,9 +26,7 @@ public final class SegmentRowsWriter {
     /**
      * Begins a message without rows, at offset 0 of a buffer.
      *
-     * @param buffer    to fill.
      * @param isRemoval whether the segments are gone; else they became thin.
-     * @param version   space version.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final boolean isRemoval, final long version) {
@@ -48,10 +46,7 @@ public final class SegmentRowsWriter {
     /**
      * Adds a row.
      *
-     * @param chunk      id.
      * @param spaceClass number of {@link SpaceClasses}; a segment that became thin was thick.
-     * @param segments   count.
-     * @param bytes      nominal.
      */
     public void row(final int chunk, final int spaceClass, final long segments, final long bytes) {
         if (isRemoval) {
@@ -75,20 +70,12 @@ public final class SegmentRowsWriter {
         }
     }
 
-    /**
-     * Where the last row begins in the buffer, for whoever must write there what no setter takes.
-     *
-     * @return offset.
-     */
+    /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */
     public int rowOffset() {
         return rowOffset;
     }
 
-    /**
-     * Ends the message.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the message: length without the SBE header, bytes. */
     public int encodedLength() {
         if (isRemoval) {
             requireNonNull(removed).resetCountToIndex();

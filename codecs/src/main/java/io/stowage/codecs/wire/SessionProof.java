@@ -22,11 +22,8 @@ public final class SessionProof {
     /**
      * Computes the proof: HMAC-SHA-256 over nonce, session id, role and sender, integers little endian.
      *
-     * @param secret    of the role.
-     * @param nonce     of the challenge, {@link #NONCE_LENGTH} bytes.
-     * @param sessionId of the challenge.
-     * @param role      code of the role.
-     * @param sender    id of the extent manager or chunk, 0 for the others.
+     * @param nonce  of the challenge, {@link #NONCE_LENGTH} bytes.
+     * @param sender id of the extent manager or chunk, 0 for the others.
      * @return {@link #LENGTH} bytes.
      */
     public static byte[] compute(
@@ -43,13 +40,7 @@ public final class SessionProof {
         }
     }
 
-    /**
-     * Compares two proofs in constant time.
-     *
-     * @param expected proof.
-     * @param actual   proof.
-     * @return whether they are equal.
-     */
+    /** Compares two proofs in constant time. */
     public static boolean matches(final byte[] expected, final byte[] actual) {
         return MessageDigest.isEqual(expected, actual);
     }

@@ -12,44 +12,22 @@ public final class SpaceClasses {
 
     private SpaceClasses() {}
 
-    /**
-     * The number of a class.
-     *
-     * @param tier      of the media.
-     * @param provision of the segments.
-     * @param priority  of the segments.
-     * @return from 0 to 7.
-     */
+    /** The number of a class: from 0 to 7. */
     public static int of(final Tier tier, final Provision provision, final Priority priority) {
         return tier.value() << 2 | provision.value() << 1 | priority.value();
     }
 
-    /**
-     * Tier of a class.
-     *
-     * @param spaceClass number.
-     * @return its tier.
-     */
+    /** Tier of a class. */
     public static Tier tier(final int spaceClass) {
         return TIERS[spaceClass >> 2];
     }
 
-    /**
-     * Provision of a class.
-     *
-     * @param spaceClass number.
-     * @return its provision.
-     */
+    /** Provision of a class. */
     public static Provision provision(final int spaceClass) {
         return PROVISIONS[spaceClass >> 1 & 1];
     }
 
-    /**
-     * Priority of a class.
-     *
-     * @param spaceClass number.
-     * @return its priority.
-     */
+    /** Priority of a class. */
     public static Priority priority(final int spaceClass) {
         return PRIORITIES[spaceClass & 1];
     }

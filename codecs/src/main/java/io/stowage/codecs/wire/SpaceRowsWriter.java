@@ -24,9 +24,7 @@ public final class SpaceRowsWriter {
     /**
      * Begins a message without rows, at offset 0 of a buffer.
      *
-     * @param buffer  to fill.
      * @param isDelta whether the rows are changes, not those of a report.
-     * @param version space version.
      * @return the header, to be filled by the sender.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final boolean isDelta, final long version) {
@@ -42,12 +40,7 @@ public final class SpaceRowsWriter {
     /**
      * Adds a row.
      *
-     * @param chunk      id.
      * @param spaceClass number of {@link SpaceClasses}.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @param rxSegments destinations of repositions.
-     * @param rxBytes    nominal.
      * @return what the row adds to the checksum of a report.
      */
     public long row(
@@ -70,20 +63,12 @@ public final class SpaceRowsWriter {
         return ReportChecksum.ofRow(chunk, spaceClass, segments, bytes, rxSegments, rxBytes);
     }
 
-    /**
-     * Where the last row begins in the buffer, for whoever must write there what no setter takes.
-     *
-     * @return offset.
-     */
+    /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */
     public int rowOffset() {
         return rowOffset;
     }
 
-    /**
-     * Ends the message.
-     *
-     * @return length without the SBE header, bytes.
-     */
+    /** Ends the message: length without the SBE header, bytes. */
     public int encodedLength() {
         requireNonNull(rows).resetCountToIndex();
         return encoder.encodedLength();

@@ -15,54 +15,29 @@ public final class Templates {
 
     private Templates() {}
 
-    /**
-     * Whether it changes the state.
-     *
-     * @param templateId of a message.
-     * @return true for what clients send and the log keeps.
-     */
+    /** Whether it changes the state: true for what clients send and the log keeps. */
     public static boolean isCommand(final int templateId) {
         return templateId >= FIRST_COMMAND && templateId < FIRST_OF_MEMBERS;
     }
 
-    /**
-     * Whether it is a command of extent managers.
-     *
-     * @param templateId of a message.
-     * @return true for what they alone send, or somebody who acts for one.
-     */
+    /** Whether it is a command of extent managers: true for what they alone send, or somebody who acts for one. */
     public static boolean isOfExtentManagers(final int templateId) {
         return templateId >= FIRST_ABOUT_SPACE
                 && templateId < FIRST_OF_CONTROL
                 && templateId != RemoveEmDecoder.TEMPLATE_ID;
     }
 
-    /**
-     * Whether it only asks.
-     *
-     * @param templateId of a message.
-     * @return true for what is answered from the state and not kept.
-     */
+    /** Whether it only asks: true for what is answered from the state and not kept. */
     public static boolean isQuery(final int templateId) {
         return templateId >= FIRST_QUERY && templateId < FIRST_REPLY;
     }
 
-    /**
-     * Whether it answers a command or a query.
-     *
-     * @param templateId of a message.
-     * @return false for events, too.
-     */
+    /** Whether it answers a command or a query: false for events, too. */
     public static boolean isReply(final int templateId) {
         return templateId >= FIRST_REPLY && templateId < FIRST_EVENT;
     }
 
-    /**
-     * Whether the host itself writes it into the log.
-     *
-     * @param templateId of a message.
-     * @return true for entries that no client sends.
-     */
+    /** Whether the host itself writes it into the log: true for entries that no client sends. */
     public static boolean isHostEntry(final int templateId) {
         return templateId >= FIRST_HOST_ENTRY;
     }

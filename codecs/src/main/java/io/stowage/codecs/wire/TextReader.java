@@ -50,7 +50,6 @@ public final class TextReader extends Reader {
     /**
      * Reads a small file. One that holds much is another file by mistake, and is refused before it fills the memory.
      *
-     * @param file to be read.
      * @return its text, with {@code \n} as the end of each line.
      * @throws IOException if it cannot be read, is no text or has more than {@link #MAX_CHARACTERS}, saying why.
      */

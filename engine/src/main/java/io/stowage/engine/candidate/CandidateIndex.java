@@ -35,19 +35,7 @@ public final class CandidateIndex {
     private boolean isStale = true;
     private long statesChanged;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory   to take it from.
-     * @param chunks   chunks.
-     * @param config   with the size of an extent.
-     * @param space    terms of the chunks.
-     * @param limits   of a decision.
-     * @param order    of the chunks.
-     * @param headroom kept for a rebuild.
-     * @param former   limit of new data.
-     * @param fill     sums of the pools.
-     */
+    /** Takes the memory. */
     public CandidateIndex(
             final TableMemory memory,
             final ChunkTable chunks,
@@ -117,9 +105,7 @@ public final class CandidateIndex {
     /**
      * A chunk's space changed.
      *
-     * @param chunk row.
-     * @param tier  code.
-     * @param delta of what is allocated there, bytes.
+     * @param delta        of what is allocated there, bytes.
      * @param nominalDelta of what counts towards the oversubscription, bytes.
      */
     public void spaceChanged(final int chunk, final int tier, final long delta, final long nominalDelta) {
@@ -134,12 +120,7 @@ public final class CandidateIndex {
         }
     }
 
-    /**
-     * A chunk takes more or fewer copies.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     */
+    /** A chunk takes more or fewer copies. */
     public void copiesChanged(final int chunk, final int tier) {
         if (!isStale) {
             headroom.changed(chunk, tier);
@@ -149,9 +130,6 @@ public final class CandidateIndex {
     /**
      * Counts segments of one extent before they stand in the tables, where these figures tell all that a decision looks at.
      *
-     * @param segments that were chosen.
-     * @param from     the first that counts.
-     * @param to       behind the last.
      * @return false where nothing was done: {@link #count} must follow, once the tables have them.
      */
     public boolean countAhead(final PlacedSegments segments, final int from, final int to) {
@@ -162,13 +140,7 @@ public final class CandidateIndex {
         return true;
     }
 
-    /**
-     * Counts segments of one extent that stand in the tables.
-     *
-     * @param segments that were written.
-     * @param from     the first that counts.
-     * @param to       behind the last.
-     */
+    /** Counts segments of one extent that stand in the tables. */
     public void count(final PlacedSegments segments, final int from, final int to) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         final long bytes = segments.bytes();
@@ -214,11 +186,7 @@ public final class CandidateIndex {
         return CandidateViews.mib(tier == SpaceClass.PERFORMANCE ? Math.max(0, most) : most);
     }
 
-    /**
-     * A chunk's capacity, tiers or state changed.
-     *
-     * @param chunk row.
-     */
+    /** A chunk's capacity, tiers or state changed. */
     public void chunkChanged(final int chunk) {
         if (isStale) {
             return;
@@ -236,11 +204,7 @@ public final class CandidateIndex {
         giveUpAfterMany(viewsChanged);
     }
 
-    /**
-     * A reposition took a slot of a chunk, or gave it back.
-     *
-     * @param chunk row.
-     */
+    /** A reposition took a slot of a chunk, or gave it back. */
     public void slotsChanged(final int chunk) {
         if (!isStale) {
             slots.follow(chunk, order.position(chunk));
@@ -250,8 +214,6 @@ public final class CandidateIndex {
     /**
      * A chunk's capacity is about to change.
      *
-     * @param chunk row.
-     * @param tier  code.
      * @param delta bytes.
      */
     public void capacityChanged(final int chunk, final int tier, final long delta) {
@@ -273,12 +235,7 @@ public final class CandidateIndex {
         }
     }
 
-    /**
-     * Whether a chunk takes new segments at all.
-     *
-     * @param chunk row.
-     * @return true if it is IN_USE, HEALTHY and not isolated.
-     */
+    /** Whether a chunk takes new segments at all: true if it is IN_USE, HEALTHY and not isolated. */
     public boolean isEligible(final int chunk) {
         return eligibility.isEligible(chunk);
     }

@@ -31,13 +31,7 @@ public final class CandidateView {
 
     private CandidateView() {}
 
-    /**
-     * Number of a set of limits.
-     *
-     * @param spaceClass of the segment.
-     * @param protects   whether it protects existing data.
-     * @return from 0 to {@link #ROOMS} - 1.
-     */
+    /** Number of a set of limits: from 0 to {@link #ROOMS} - 1. */
     public static int room(final int spaceClass, final boolean protects) {
         return view(spaceClass, protects, false) >> 1;
     }
@@ -45,8 +39,6 @@ public final class CandidateView {
     /**
      * Number of a view.
      *
-     * @param spaceClass     of the segment.
-     * @param protects       whether it protects existing data.
      * @param belowHighWater whether only chunks below the high-water mark count.
      * @return from 0 to {@link #COUNT} - 1.
      */

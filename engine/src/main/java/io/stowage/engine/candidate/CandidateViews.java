@@ -154,8 +154,7 @@ public final class CandidateViews {
     /**
      * Whether the chunk at a position is in a view.
      *
-     * @param view     of {@link CandidateView}.
-     * @param position in the order.
+     * @param view of {@link CandidateView}.
      * @return true if it can be drawn.
      */
     public boolean contains(final int view, final int position) {
@@ -167,7 +166,6 @@ public final class CandidateViews {
      *
      * @param view     of {@link CandidateView}.
      * @param position in the order, or behind its end.
-     * @return sum of the weights.
      */
     public long weightBefore(final int view, final int position) {
         long sum = weights.before(view, CandidateBlocks.of(position));
@@ -184,10 +182,8 @@ public final class CandidateViews {
     /**
      * Whether a position that was tried is taken: as often as its weight is of the largest.
      *
-     * @param view     of {@link CandidateView}.
-     * @param position in the order.
-     * @param random   32 bits.
-     * @param largest  weight, MiB.
+     * @param view   of {@link CandidateView}.
+     * @param random 32 bits.
      * @return 1 if it is, else 0, as always where the chunk is not in the view.
      */
     public int hit(final int view, final int position, final long random, final int largest) {
@@ -198,7 +194,6 @@ public final class CandidateViews {
      * The largest weight of the chunks of a pool that take segments, whether or not they are in a view.
      *
      * @param view of {@link CandidateView}.
-     * @param pool row.
      * @return MiB; 0 where none does.
      */
     public int maxWeight(final int view, final int pool) {
@@ -209,8 +204,6 @@ public final class CandidateViews {
      * Whether any chunk of an interval takes segments, whatever its space.
      *
      * @param view of {@link CandidateView}, for its tier.
-     * @param from first position.
-     * @param to   position behind the last.
      * @return true if one does.
      */
     public boolean takesSegments(final int view, final int from, final int to) {
@@ -234,37 +227,17 @@ public final class CandidateViews {
         return rooms;
     }
 
-    /**
-     * Bytes as shares and products count them.
-     *
-     * @param bytes of a segment.
-     * @return MiB, those begun too.
-     */
+    /** Bytes as shares and products count them. */
     public static long mib(final long bytes) {
         return (bytes + MIB - 1) >> MIB_SHIFT;
     }
 
-    /**
-     * Share of a chunk's capacity that is allocated after another segment.
-     *
-     * @param position in the order.
-     * @param tier     code.
-     * @param more     what the segment takes, MiB.
-     * @return ratio; what is allocated and the capacity count in MiB.
-     */
+    /** Share of a chunk's capacity that is allocated after another segment: ratio; what is allocated and the capacity count in MiB. */
     public double filledShare(final int position, final int tier, final long more) {
         return blocks.filledShare(blocks.lane(position, tier), more);
     }
 
-    /**
-     * Whether a chunk is filled by a smaller share of its capacity than another, were each given a segment.
-     *
-     * @param position in the order.
-     * @param other    position of the other.
-     * @param tier     code.
-     * @param more     what the segment takes, MiB.
-     * @return 1 if it is, else 0.
-     */
+    /** Whether a chunk is filled by a smaller share of its capacity than another, were each given a segment: 1 if it is, else 0. */
     public int lessFilled(final int position, final int other, final int tier, final long more) {
         return blocks.lessFilled(blocks.lane(position, tier), blocks.lane(other, tier), more);
     }

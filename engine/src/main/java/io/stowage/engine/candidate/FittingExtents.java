@@ -14,9 +14,7 @@ public final class FittingExtents {
      * Counts them from above: n is at most what is left for the places below it allows.
      *
      * @param rooms for how many segments each place has room.
-     * @param count places.
      * @param width segments of an extent, at least 1.
-     * @return extents.
      */
     public static long count(final long[] rooms, final int count, final int width) {
         long most = Long.MAX_VALUE;

@@ -8,33 +8,13 @@ public interface FormerLimit extends NewDataLimit {
     /** Starts anew: chunks are added one by one. */
     void clear();
 
-    /**
-     * A chunk's space, limits or state changed.
-     *
-     * @param chunk         row.
-     * @param tier          code.
-     * @param position      in the order of all chunks.
-     * @param takesSegments whether it takes new ones.
-     * @param delta         of what is allocated.
-     */
+    /** A chunk's space, limits or state changed. */
     void changed(int chunk, int tier, int position, boolean takesSegments, long delta);
 
-    /**
-     * Chunks that take segments hold more or less, and are far from any limit, before and after.
-     *
-     * @param pool  row.
-     * @param tier  code.
-     * @param delta of what is allocated.
-     */
+    /** Chunks that take segments hold more or less, and are far from any limit, before and after. */
     void filled(int pool, int tier, long delta);
 
-    /**
-     * Extents are to be placed: what they need counts before the first one is.
-     *
-     * @param pool  row.
-     * @param tier  code.
-     * @param width segments of each.
-     */
+    /** Extents are to be placed: what they need counts before the first one is. */
     void begin(int pool, int tier, int width);
 
     /** None of them was placed. */

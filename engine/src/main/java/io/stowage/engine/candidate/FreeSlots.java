@@ -32,7 +32,6 @@ public final class FreeSlots {
     /**
      * Slots of a chunk that no reposition holds, whether or not it takes segments.
      *
-     * @param chunk row.
      * @return how many; 0 where more are held than the limit allows now.
      */
     public int of(final int chunk) {

@@ -86,16 +86,8 @@ public final class HeadroomMeasure {
     /**
      * Ties the tables together.
      *
-     * @param cluster  with the level of the rules.
-     * @param chunks   chunks.
-     * @param pools    pools.
-     * @param widths   of their extents.
-     * @param space    terms of the chunks.
-     * @param limits   of a decision.
-     * @param index    of the candidates.
-     * @param headroom that new data leaves alone.
-     * @param former   the same by the rules of before.
-     * @param config   with the domain that may be lost.
+     * @param former the same by the rules of before.
+     * @param config with the domain that may be lost.
      */
     public HeadroomMeasure(
             final ClusterTable cluster,
@@ -126,12 +118,7 @@ public final class HeadroomMeasure {
         room = new UsableRoom(order, this::newRoomAt, chunks.capacity());
     }
 
-    /**
-     * Measures a tier of a pool.
-     *
-     * @param pool row.
-     * @param tier code.
-     */
+    /** Measures a tier of a pool. */
     public void measure(final int pool, final int tier) {
         index.prepare();
         isFormer = cluster.level() < RulesLevel.V0_3;
@@ -382,12 +369,7 @@ public final class HeadroomMeasure {
         return widest;
     }
 
-    /**
-     * Chunk at a position.
-     *
-     * @param position in the order of all chunks.
-     * @return row.
-     */
+    /** Chunk at a position: row. */
     public int chunkAt(final int position) {
         return order.chunk(position);
     }
@@ -406,14 +388,7 @@ public final class HeadroomMeasure {
         return newBytes;
     }
 
-    /**
-     * Replicated extents of the configured size that still fit, within the headroom.
-     *
-     * @param pool     row that was measured.
-     * @param tier     code that was measured.
-     * @param replicas of each.
-     * @return how many.
-     */
+    /** Replicated extents of the configured size that still fit, within the headroom. */
     public long extents(final int pool, final int tier, final int replicas) {
         final long left = Math.max(0, left(pool, tier, replicas));
         return Math.min(room.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
@@ -443,7 +418,6 @@ public final class HeadroomMeasure {
      * Domains of a level that take segments.
      *
      * @param at 0: chunks, else one more than the level of {@link TopologyOrder}.
-     * @return how many.
      */
     public int takers(final int at) {
         return takers[at];
@@ -453,7 +427,6 @@ public final class HeadroomMeasure {
      * How many domains of a level may be lost, the largest ones, one after the other.
      *
      * @param at 0: chunks, else one more than the level of {@link TopologyOrder}.
-     * @return how many.
      */
     public int losable(final int at) {
         return losable[at];

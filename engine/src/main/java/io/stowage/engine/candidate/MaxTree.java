@@ -27,13 +27,7 @@ public final class MaxTree {
     private int bestLevel;
     private int bestEntry;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory    to take it from.
-     * @param planes    how many.
-     * @param positions of each.
-     */
+    /** Takes the memory. */
     public MaxTree(final TableMemory memory, final int planes, final int positions) {
         int length = 0;
         int level = 0;
@@ -57,12 +51,7 @@ public final class MaxTree {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
     }
 
-    /**
-     * {@return a value}
-     *
-     * @param plane    of the value.
-     * @param position of the value.
-     */
+    /** {@return a value} */
     public long value(final int plane, final int position) {
         return buffer.getLong(at(plane, 0, position));
     }
@@ -70,9 +59,7 @@ public final class MaxTree {
     /**
      * Changes a value.
      *
-     * @param plane    of it.
-     * @param position of it.
-     * @param value    not negative.
+     * @param value not negative.
      */
     public void set(final int plane, final int position, final long value) {
         long old = buffer.getLong(at(plane, 0, position));
@@ -116,25 +103,13 @@ public final class MaxTree {
         }
     }
 
-    /**
-     * {@return largest value of an interval; zero where it is empty}
-     *
-     * @param plane of the values.
-     * @param from  first position.
-     * @param to    position behind the last.
-     */
+    /** {@return largest value of an interval; zero where it is empty} */
     public long max(final int plane, final int from, final int to) {
         search(plane, from, to);
         return bestValue;
     }
 
-    /**
-     * {@return the first position of the largest value of an interval, or {@link RowTable#NONE} where all are zero}
-     *
-     * @param plane of the values.
-     * @param from  first position.
-     * @param to    position behind the last.
-     */
+    /** {@return the first position of the largest value of an interval, or {@link RowTable#NONE} where all are zero} */
     public int positionOfMax(final int plane, final int from, final int to) {
         search(plane, from, to);
         if (bestValue == 0) {

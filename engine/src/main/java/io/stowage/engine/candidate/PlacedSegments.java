@@ -18,45 +18,25 @@ public final class PlacedSegments {
         positions = new int[capacity];
     }
 
-    /**
-     * Says what the segments to come are like.
-     *
-     * @param poolRow      row of the pool.
-     * @param classCode    space class.
-     * @param segmentBytes nominal size of each.
-     */
+    /** Says what the segments to come are like. */
     public void reset(final int poolRow, final int classCode, final long segmentBytes) {
         pool = poolRow;
         spaceClass = classCode;
         bytes = segmentBytes;
     }
 
-    /**
-     * Puts a segment on a chunk.
-     *
-     * @param i        segment.
-     * @param chunk    row.
-     * @param position in the order.
-     */
+    /** Puts a segment on a chunk. */
     public void set(final int i, final int chunk, final int position) {
         chunks[i] = chunk;
         positions[i] = position;
     }
 
-    /**
-     * {@return row of the chunk of a segment}
-     *
-     * @param i segment.
-     */
+    /** {@return row of the chunk of a segment} */
     public int chunk(final int i) {
         return chunks[i];
     }
 
-    /**
-     * {@return position of that chunk in the order}
-     *
-     * @param i segment.
-     */
+    /** {@return position of that chunk in the order} */
     public int position(final int i) {
         return positions[i];
     }

@@ -72,24 +72,12 @@ public final class PoolFill {
         return stateChanges;
     }
 
-    /**
-     * Capacity of all chunks of a pool, whatever their state.
-     *
-     * @param pool row.
-     * @param tier code.
-     * @return bytes.
-     */
+    /** Capacity of all chunks of a pool, whatever their state, bytes. */
     public long capacity(final int pool, final int tier) {
         return capacity[pool * SpaceClass.TIERS + tier];
     }
 
-    /**
-     * What is allocated on all chunks of a pool.
-     *
-     * @param pool row.
-     * @param tier code.
-     * @return bytes.
-     */
+    /** What is allocated on all chunks of a pool, bytes. */
     public long allocated(final int pool, final int tier) {
         return allocated[pool * SpaceClass.TIERS + tier];
     }

@@ -44,12 +44,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
         private static final Level[] LEVELS = values();
 
-        /**
-         * A level by the value of its setting.
-         *
-         * @param value of the setting.
-         * @return level.
-         */
+        /** A level by the value of its setting. */
         public static Level of(final long value) {
             return LEVELS[(int) value];
         }
@@ -87,13 +82,7 @@ public final class RebuildHeadroom implements NewDataLimit {
     /**
      * Ties the tables together.
      *
-     * @param config with the domain and the price.
-     * @param chunks chunks.
-     * @param space  terms of the chunks.
-     * @param widths of extents in use.
-     * @param order  of the chunks.
-     * @param fill   sums of the pools.
-     * @param pools  at most.
+     * @param pools at most.
      */
     public RebuildHeadroom(
             final ConfigTable config,
@@ -147,13 +136,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         return Math.max(copies, space.allocated(chunk, tier) - space.capacity(chunk, tier));
     }
 
-    /**
-     * What counts of the data that a tier of a pool holds.
-     *
-     * @param pool row.
-     * @param tier code.
-     * @return bytes.
-     */
+    /** What counts of the data that a tier of a pool holds, bytes. */
     public long held(final int pool, final int tier) {
         return fill.allocated(pool, tier) - uncountedInPool[sumAt(pool, tier)];
     }
@@ -279,12 +262,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         }
     }
 
-    /**
-     * Whether no two segments of an extent share a node.
-     *
-     * @param config with the least spread.
-     * @return false: no two share a chunk.
-     */
+    /** Whether no two segments of an extent share a node: false: no two share a chunk. */
     public static boolean nodesApart(final ConfigTable config) {
         return config.value(Setting.MIN_SPREAD) != 0;
     }

@@ -69,11 +69,7 @@ public final class RoomIndex {
     /**
      * How many chunks have room for a segment.
      *
-     * @param view  open.
-     * @param from  first position.
-     * @param to    position behind the last.
      * @param bytes of the segment, at least 1.
-     * @return how many.
      */
     public int count(final int view, final int from, final int to, final long bytes) {
         return rooms.countAtLeast(view, from, to, bytes);

@@ -25,12 +25,6 @@ public final class StateCounts {
     private int first;
     private int tier;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param chunks chunks.
-     * @param index  that follows their states.
-     */
     public StateCounts(final ChunkTable chunks, final CandidateIndex index) {
         this.chunks = chunks;
         this.index = index;
@@ -38,12 +32,7 @@ public final class StateCounts {
         countedAt = new long[index.order().pools()];
     }
 
-    /**
-     * Counts for a pool and a tier, of which the other methods tell then.
-     *
-     * @param pool     row.
-     * @param tierCode of the pool.
-     */
+    /** Counts for a pool and a tier, of which the other methods tell then. */
     public void count(final int pool, final int tierCode) {
         first = pool * FILTERS;
         tier = tierCode;

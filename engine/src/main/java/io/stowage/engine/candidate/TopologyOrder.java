@@ -72,11 +72,7 @@ public final class TopologyOrder {
     /**
      * Takes the memory.
      *
-     * @param memory  to take it from.
-     * @param chunks  to put in order.
-     * @param nodes   machines.
-     * @param domains zones, racks, bricks.
-     * @param pools   at most.
+     * @param pools at most.
      */
     public TopologyOrder(
             final TableMemory memory,
@@ -227,11 +223,7 @@ public final class TopologyOrder {
         };
     }
 
-    /**
-     * Length of the order.
-     *
-     * @return positions.
-     */
+    /** Length of the order. */
     public int count() {
         return count;
     }
@@ -241,22 +233,12 @@ public final class TopologyOrder {
         return poolStarts.length - 1;
     }
 
-    /**
-     * First position of a pool.
-     *
-     * @param pool row.
-     * @return position.
-     */
+    /** First position of a pool: position. */
     public int poolStart(final int pool) {
         return poolStarts[pool];
     }
 
-    /**
-     * Position behind the last of a pool.
-     *
-     * @param pool row.
-     * @return position.
-     */
+    /** Position behind the last of a pool: position. */
     public int poolEnd(final int pool) {
         return poolStarts[pool + 1];
     }
@@ -264,20 +246,13 @@ public final class TopologyOrder {
     /**
      * Domains in which a pool has a chunk, whatever its state.
      *
-     * @param pool  row.
      * @param level of {@link #BRICK} to {@link #ZONE}.
-     * @return how many.
      */
     public int domains(final int pool, final int level) {
         return domainCounts[pool * LEVELS + level];
     }
 
-    /**
-     * Pool of a position.
-     *
-     * @param position in the order.
-     * @return row.
-     */
+    /** Pool of a position: row. */
     int pool(final int position) {
         int pool = 0;
         while (position >= poolStarts[pool + 1]) {
@@ -286,12 +261,7 @@ public final class TopologyOrder {
         return pool;
     }
 
-    /**
-     * Position of a chunk.
-     *
-     * @param chunk row.
-     * @return position, or {@link RowTable#NONE} where it has none yet.
-     */
+    /** Position of a chunk: position, or {@link RowTable#NONE} where it has none yet. */
     public int position(final int chunk) {
         return positions.getInt(chunk * Integer.BYTES) - 1;
     }
@@ -310,7 +280,6 @@ public final class TopologyOrder {
      * Id of the chunk at a position.
      *
      * @param position below {@link #count}.
-     * @return id.
      */
     public int id(final int position) {
         return buffer.getInt(position * STRIDE + ID);
@@ -319,8 +288,7 @@ public final class TopologyOrder {
     /**
      * First position of the domain around a position, in the same pool.
      *
-     * @param position of a chunk.
-     * @param level    of {@link #NODE} to {@link #ZONE}.
+     * @param level of {@link #NODE} to {@link #ZONE}.
      * @return position.
      */
     public int start(final int position, final int level) {
@@ -332,8 +300,7 @@ public final class TopologyOrder {
     /**
      * Position behind the last of the domain around a position, in the same pool.
      *
-     * @param position of a chunk.
-     * @param level    of {@link #NODE} to {@link #ZONE}.
+     * @param level of {@link #NODE} to {@link #ZONE}.
      * @return position.
      */
     public int end(final int position, final int level) {
@@ -354,8 +321,6 @@ public final class TopologyOrder {
      * First position, in a pool, of the domain in which a node of any pool stands, or where it would be: the domain is
      * empty there if its end is the same.
      *
-     * @param pool  row.
-     * @param node  row.
      * @param level of {@link #NODE} to {@link #ZONE}.
      * @return position.
      */
@@ -366,8 +331,6 @@ public final class TopologyOrder {
     /**
      * Position behind the last, in a pool, of the domain in which a node of any pool stands.
      *
-     * @param pool  row.
-     * @param node  row.
      * @param level of {@link #NODE} to {@link #ZONE}.
      * @return position.
      */
@@ -375,24 +338,12 @@ public final class TopologyOrder {
         return search(pool, node, level, 1);
     }
 
-    /**
-     * First position of a zone in a pool, or where it would be.
-     *
-     * @param pool row.
-     * @param zone row of the domain.
-     * @return position.
-     */
+    /** First position of a zone in a pool, or where it would be: position. */
     public int startOfZone(final int pool, final int zone) {
         return searchZone(pool, zone);
     }
 
-    /**
-     * Position behind the last of a zone in a pool.
-     *
-     * @param pool row.
-     * @param zone row of the domain.
-     * @return position.
-     */
+    /** Position behind the last of a zone in a pool: position. */
     public int endOfZone(final int pool, final int zone) {
         return searchZone(pool, zone + 1);
     }

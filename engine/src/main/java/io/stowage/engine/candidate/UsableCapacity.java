@@ -33,21 +33,11 @@ public final class UsableCapacity {
     /** Capacity of the chunk at a position. */
     @FunctionalInterface
     public interface CapacityAt {
-        /**
-         * {@return bytes; 0 where it does not count}
-         *
-         * @param position of the chunk.
-         * @param tier     code.
-         */
+        /** {@return bytes; 0 where it does not count} */
         long at(int position, int tier);
     }
 
-    /**
-     * Looks at chunks in their order.
-     *
-     * @param order    of the chunks.
-     * @param capacity of each.
-     */
+    /** Looks at chunks in their order. */
     public UsableCapacity(final TopologyOrder order, final CapacityAt capacity) {
         this.order = order;
         this.capacity = capacity;
@@ -56,9 +46,6 @@ public final class UsableCapacity {
     /**
      * Finds what can be used.
      *
-     * @param pool      row.
-     * @param tierCode  of the segments.
-     * @param level     of the domain that is lost.
      * @param separates whether the segments of an extent share no node.
      * @param width     segments of the widest extent, at least 1.
      * @return bytes; 0: too little is left for such an extent.
@@ -85,11 +72,7 @@ public final class UsableCapacity {
         return 0;
     }
 
-    /**
-     * Capacity that was left in the case found last.
-     *
-     * @return bytes, whether or not they can be used.
-     */
+    /** Capacity that was left in the case found last: bytes, whether or not they can be used. */
     public long rest() {
         return rest;
     }

@@ -51,7 +51,6 @@ public final class UsableRoom {
      * Extents that fit.
      *
      * @param width segments of each, of the size of an extent.
-     * @return how many.
      */
     long extents(final int width) {
         return nodes == 0 ? 0 : FittingExtents.count(rooms, nodes, width);

@@ -46,12 +46,7 @@ public final class ChunkStates {
     /**
      * Ties the tables together.
      *
-     * @param cluster  with the counts.
-     * @param chunks   chunks.
-     * @param nodes    machines.
-     * @param candidates to tell.
-     * @param troubles   to settle when a disk is back.
-     * @param replies  to encode events in.
+     * @param troubles to settle when a disk is back.
      */
     public ChunkStates(
             final ClusterTable cluster,
@@ -135,12 +130,7 @@ public final class ChunkStates {
         }
     }
 
-    /**
-     * The isolation that is shown: maintenance before sub-health.
-     *
-     * @param bits of the chunk.
-     * @return value of the schema.
-     */
+    /** The isolation that is shown: maintenance before sub-health. */
     public static Isolation isolationOf(final int bits) {
         if ((bits & ChunkTable.MAINTENANCE_BIT) != 0) {
             return Isolation.MAINTENANCE;

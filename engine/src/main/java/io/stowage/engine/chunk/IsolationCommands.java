@@ -23,14 +23,6 @@ public final class IsolationCommands {
     private final IsolateDecoder isolate = new IsolateDecoder();
     private final DeclareLostDecoder declareLost = new DeclareLostDecoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param chunks  chunks.
-     * @param nodes   machines.
-     * @param states  to change.
-     * @param replies to answer with.
-     */
     public IsolationCommands(
             final ChunkTable chunks, final NodeTable nodes, final ChunkStates states, final Replies replies) {
         this.chunks = chunks;
@@ -39,11 +31,7 @@ public final class IsolationCommands {
         this.replies = replies;
     }
 
-    /**
-     * Puts a node into maintenance or takes it out.
-     *
-     * @param command to apply.
-     */
+    /** Puts a node into maintenance or takes it out. */
     public void maintenance(final CommandContext command) {
         maintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) maintenance.node());
@@ -66,11 +54,7 @@ public final class IsolationCommands {
         }
     }
 
-    /**
-     * Sets or clears the sub-health isolation of a chunk.
-     *
-     * @param command to apply.
-     */
+    /** Sets or clears the sub-health isolation of a chunk. */
     public void isolate(final CommandContext command) {
         isolate.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) isolate.chunk());
@@ -94,11 +78,7 @@ public final class IsolationCommands {
         states.isolation(command, chunk, on ? bits | bit : bits & ~bit);
     }
 
-    /**
-     * Takes an operator's word that a DISCONNECTED chunk is lost.
-     *
-     * @param command to apply.
-     */
+    /** Takes an operator's word that a DISCONNECTED chunk is lost. */
     public void declareLost(final CommandContext command) {
         declareLost.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) declareLost.chunk());

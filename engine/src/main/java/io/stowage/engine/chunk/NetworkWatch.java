@@ -47,14 +47,7 @@ public final class NetworkWatch {
     /**
      * Ties the tables together.
      *
-     * @param cluster   with the clock.
-     * @param config    with the share that may be isolated.
-     * @param chunks    chunks.
-     * @param nodes     machines.
-     * @param health    what they say of each other.
-     * @param rings     who probes whom.
-     * @param domains   how many there can be.
-     * @param isolation to isolate with.
+     * @param config with the share that may be isolated.
      */
     public NetworkWatch(
             final ClusterTable cluster,
@@ -80,12 +73,7 @@ public final class NetworkWatch {
         knownInRack = new int[domains];
     }
 
-    /**
-     * A tick; at the end of each period the nodes are judged.
-     *
-     * @param command the tick.
-     * @param lastMs  time of the one before.
-     */
+    /** A tick; at the end of each period the nodes are judged. */
     void onTick(final CommandContext command, final long lastMs) {
         if (health.highWater() > 0 && command.timestampMs() / PERIOD_MS != lastMs / PERIOD_MS) {
             judge(command);

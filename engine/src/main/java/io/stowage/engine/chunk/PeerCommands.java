@@ -30,12 +30,7 @@ public final class PeerCommands {
     /**
      * Creates the handler.
      *
-     * @param cluster with the level of the rules.
-     * @param chunks  chunks.
-     * @param nodes   machines.
-     * @param paths   with what nodes say of each other.
-     * @param rings   who probes whom.
-     * @param replies to answer with.
+     * @param paths with what nodes say of each other.
      */
     public PeerCommands(
             final ClusterTable cluster,
@@ -52,11 +47,7 @@ public final class PeerCommands {
         this.replies = replies;
     }
 
-    /**
-     * Names the peers of a chunk's node.
-     *
-     * @param command to apply.
-     */
+    /** Names the peers of a chunk's node. */
     public void find(final CommandContext command) {
         find.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) find.chunk());

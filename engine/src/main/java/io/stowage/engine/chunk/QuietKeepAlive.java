@@ -27,15 +27,6 @@ public final class QuietKeepAlive {
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final ChunksHeardDecoder heard = new ChunksHeardDecoder();
 
-    /**
-     * Ties the parts together.
-     *
-     * @param cluster    with the pauses of the log.
-     * @param chunks     chunks.
-     * @param accounting that knows what was measured.
-     * @param paths      with what nodes complain of.
-     * @param answers    a keepalive.
-     */
     public QuietKeepAlive(
             final ClusterTable cluster,
             final ChunkTable chunks,

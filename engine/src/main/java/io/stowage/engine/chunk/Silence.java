@@ -21,14 +21,6 @@ public final class Silence {
     private final ChunkTable chunks;
     private final NodeTable nodes;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the counts of silent chunks.
-     * @param config  with the guard's settings.
-     * @param chunks  chunks.
-     * @param nodes   machines.
-     */
     public Silence(
             final ClusterTable cluster, final ConfigTable config, final ChunkTable chunks, final NodeTable nodes) {
         this.cluster = cluster;
@@ -37,11 +29,7 @@ public final class Silence {
         this.nodes = nodes;
     }
 
-    /**
-     * Chunks whose silence was announced: they are no part of a failure.
-     *
-     * @return how many.
-     */
+    /** Chunks whose silence was announced: they are no part of a failure. */
     public int countPlanned() {
         int count = 0;
         if (cluster.level() >= RulesLevel.V0_2 && cluster.count(Count.DISCONNECTED) > 0) {
@@ -55,9 +43,7 @@ public final class Silence {
     /**
      * What keeps a silent chunk from being taken for lost.
      *
-     * @param chunk    index of its row.
-     * @param activeMs now.
-     * @param planned  as {@link #countPlanned} gave it.
+     * @param planned as {@link #countPlanned} gave it.
      * @return {@link SilenceHold#NONE} where its delay runs.
      */
     public SilenceHold hold(final int chunk, final long activeMs, final int planned) {
@@ -73,8 +59,6 @@ public final class Silence {
     /**
      * When a silent chunk becomes LOST if it stays silent and nothing else changes.
      *
-     * @param chunk    index of its row.
-     * @param hold     what keeps it from that.
      * @param pausedMs what the log's clock is ahead of the one without pauses.
      * @return ms of the log's clock; 0: not by itself.
      */

@@ -33,18 +33,6 @@ public final class SilenceWatch {
     private final IsolationCommands isolation;
     private final NetworkWatch network;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster   with the clock.
-     * @param config    with the timeouts.
-     * @param chunks    chunks.
-     * @param nodes     machines.
-     * @param ems       extent managers.
-     * @param states    to change.
-     * @param isolation to end maintenance with.
-     * @param network   to watch too.
-     */
     public SilenceWatch(
             final ClusterTable cluster,
             final ConfigTable config,
@@ -68,8 +56,6 @@ public final class SilenceWatch {
     /**
      * Time passed since the entry before. Where that is more than Stowage's pauses are short, or less than nothing, the log's clock was set, another member's
      * clock took over, or nobody wrote the log.
-     *
-     * @param passedMs by the log's clock.
      */
     public void onEntry(final long passedMs) {
         if ((passedMs < 0 || passedMs > SHORTEST_GAP_MS) && cluster.level() >= RulesLevel.V0_2) {
@@ -86,11 +72,7 @@ public final class SilenceWatch {
         }
     }
 
-    /**
-     * A tick.
-     *
-     * @param command the tick.
-     */
+    /** A tick. */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         final long lastMs = cluster.lastTickAtMs();

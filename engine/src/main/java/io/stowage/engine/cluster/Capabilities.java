@@ -33,11 +33,7 @@ public final class Capabilities {
     /**
      * Ties the tables together.
      *
-     * @param cluster with what is enabled.
-     * @param config  with the time that a topology must be stable.
-     * @param chunks  chunks.
-     * @param ems     extent managers.
-     * @param replies to answer with.
+     * @param config with the time that a topology must be stable.
      */
     public Capabilities(
             final ClusterTable cluster,
@@ -52,11 +48,7 @@ public final class Capabilities {
         this.replies = replies;
     }
 
-    /**
-     * Holds capabilities back, or lets them go.
-     *
-     * @param command to apply.
-     */
+    /** Holds capabilities back, or lets them go. */
     public void hold(final CommandContext command) {
         hold.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final boolean ofManagers = CommandContext.isTrue(hold.ofExtentManagers());
@@ -74,11 +66,7 @@ public final class Capabilities {
         }
     }
 
-    /**
-     * A tick: enables what everybody can do by now.
-     *
-     * @param command the tick.
-     */
+    /** A tick: enables what everybody can do by now. */
     public void onTick(final CommandContext command) {
         final long stableMs = command.timestampMs() - cluster.topologyChangedAtMs();
         if (stableMs < config.value(Setting.TOPOLOGY_STABLE_MS)) {

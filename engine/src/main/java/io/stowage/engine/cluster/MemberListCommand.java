@@ -22,22 +22,12 @@ public final class MemberListCommand {
     private final MemberEntries entries = new MemberEntries();
     private final SetMemberListDecoder setMemberList = new SetMemberListDecoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param members the list in force.
-     * @param replies to answer with.
-     */
     public MemberListCommand(final MemberListTable members, final Replies replies) {
         this.members = members;
         this.replies = replies;
     }
 
-    /**
-     * Puts a newer list in force.
-     *
-     * @param command to apply.
-     */
+    /** Puts a newer list in force. */
     public void setMemberList(final CommandContext command) {
         setMemberList.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long generation = setMemberList.generation();

@@ -24,13 +24,7 @@ public final class CommandContext {
     /**
      * Points the context at a command.
      *
-     * @param position    in the log, after the command.
-     * @param timestampMs of the log entry.
-     * @param sessionId   that sent it; 0: the host.
-     * @param buffer      with the frame.
-     * @param offset      of the frame.
-     * @param length      of the frame, bytes.
-     * @param sink        for replies and events.
+     * @param sessionId that sent it; 0: the host.
      */
     public void wrap(
             final long position,
@@ -51,111 +45,62 @@ public final class CommandContext {
         }
     }
 
-    /**
-     * The frame, from its SBE header on.
-     *
-     * @return buffer that holds nothing else.
-     */
+    /** The frame, from its SBE header on. */
     public DirectBuffer buffer() {
         return frame;
     }
 
-    /**
-     * Where the message starts, behind the SBE header.
-     *
-     * @return offset.
-     */
+    /** Where the message starts, behind the SBE header. */
     public int messageOffset() {
         return Frame.COMMAND_HEADER_OFFSET;
     }
 
-    /**
-     * Length of the frame.
-     *
-     * @return bytes.
-     */
+    /** Length of the frame, bytes. */
     public int length() {
         return length;
     }
 
-    /**
-     * Length of the root block.
-     *
-     * @return bytes.
-     */
+    /** Length of the root block, bytes. */
     public int blockLength() {
         return Frame.blockLength(frame, 0);
     }
 
-    /**
-     * Schema version of the sender.
-     *
-     * @return version.
-     */
+    /** Schema version of the sender. */
     public int version() {
         return Frame.version(frame, 0);
     }
 
-    /**
-     * Position in the log, after the command.
-     *
-     * @return bytes.
-     */
+    /** Position in the log, after the command, bytes. */
     public long position() {
         return position;
     }
 
-    /**
-     * Time of the log entry.
-     *
-     * @return milliseconds.
-     */
+    /** Time of the log entry, milliseconds. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /**
-     * Session that sent it.
-     *
-     * @return id; 0: the host.
-     */
+    /** Session that sent it: id; 0: the host. */
     public long sessionId() {
         return sessionId;
     }
 
-    /**
-     * Where replies go.
-     *
-     * @return sink.
-     */
+    /** Where replies go. */
     public ReplySink sink() {
         return sink;
     }
 
-    /**
-     * Cluster, sender and correlation; only for commands and queries whose shape was checked.
-     *
-     * @return flyweight.
-     */
+    /** Cluster, sender and correlation; only for commands and queries whose shape was checked. */
     public CommandHeaderDecoder header() {
         return header;
     }
 
-    /**
-     * The correlation id, where the frame is long enough to have one.
-     *
-     * @return id, or 0.
-     */
+    /** The correlation id, where the frame is long enough to have one: id, or 0. */
     public long correlationId() {
         return length >= Frame.MIN_COMMAND_LENGTH ? header.correlationId() : 0;
     }
 
-    /**
-     * Reads a yes or no.
-     *
-     * @param value of the schema.
-     * @return true for TRUE.
-     */
+    /** Reads a yes or no: true for TRUE. */
     public static boolean isTrue(final BooleanType value) {
         return value == BooleanType.TRUE;
     }

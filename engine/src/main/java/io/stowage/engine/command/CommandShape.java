@@ -40,14 +40,7 @@ public final class CommandShape {
         groups = Messages.groups(decoder).stream().map(CommandShape::new).toArray(CommandShape[]::new);
     }
 
-    /**
-     * Checks a frame.
-     *
-     * @param buffer holding it.
-     * @param offset of its SBE header.
-     * @param length bytes.
-     * @return {@link Reason#NONE} if it can be decoded, else what is wrong with it.
-     */
+    /** Checks a frame: {@link Reason#NONE} if it can be decoded, else what is wrong with it. */
     public static Reason check(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return Reason.TRUNCATED;

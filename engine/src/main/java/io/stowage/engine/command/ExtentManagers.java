@@ -11,12 +11,6 @@ public final class ExtentManagers {
     private final ExtentManagerTable ems;
     private final Replies replies;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param ems     extent managers.
-     * @param replies to answer with.
-     */
     public ExtentManagers(final ExtentManagerTable ems, final Replies replies) {
         this.ems = ems;
         this.replies = replies;
@@ -27,7 +21,6 @@ public final class ExtentManagers {
      * the newest session speaks: what still arrives over an older one was overtaken, or comes from a second process that claims
      * the same incarnation.
      *
-     * @param command to look at.
      * @return row, or {@link RowTable#NONE} after a refusal was sent.
      */
     public int identify(final CommandContext command) {
@@ -80,12 +73,7 @@ public final class ExtentManagers {
         return command.sessionId() != 0 && command.header().role() == Role.EXTENT_MANAGER;
     }
 
-    /**
-     * Notes that a command of the sender took effect.
-     *
-     * @param command that was applied.
-     * @param em      row of its sender.
-     */
+    /** Notes that a command of the sender took effect. */
     public void seen(final CommandContext command, final int em) {
         ems.incarnation(em, command.header().incarnation());
         ems.lastSeenMs(em, command.timestampMs());
@@ -103,14 +91,7 @@ public final class ExtentManagers {
         }
     }
 
-    /**
-     * Whether the space version of a request may be used.
-     *
-     * @param command of the sender.
-     * @param em      row of the sender.
-     * @param version of the request.
-     * @return false after a refusal was sent.
-     */
+    /** Whether the space version of a request may be used: false after a refusal was sent. */
     public boolean acceptsVersion(final CommandContext command, final int em, final long version) {
         if (version < 1) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 1, version);

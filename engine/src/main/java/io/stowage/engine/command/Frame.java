@@ -19,46 +19,22 @@ public final class Frame {
 
     private Frame() {}
 
-    /**
-     * Length of the root block.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @return bytes.
-     */
+    /** Length of the root block, bytes. */
     public static int blockLength(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset);
     }
 
-    /**
-     * Which message it is.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @return template id.
-     */
+    /** Which message it is. */
     public static int templateId(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + TEMPLATE_ID_OFFSET);
     }
 
-    /**
-     * Which schema it is of.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @return schema id.
-     */
+    /** Which schema it is of. */
     public static int schemaId(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + SCHEMA_ID_OFFSET);
     }
 
-    /**
-     * Schema version of its sender.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @return version.
-     */
+    /** Schema version of its sender. */
     public static int version(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + VERSION_OFFSET);
     }

@@ -19,35 +19,19 @@ public final class Replies {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final CommandReplyEncoder commandReply = new CommandReplyEncoder();
 
-    /** Creates the buffer. */
     public Replies() {}
 
-    /**
-     * The buffer to encode into, from offset 0.
-     *
-     * @return buffer.
-     */
+    /** The buffer to encode into, from offset 0. */
     public MutableDirectBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * The SBE header for {@code wrapAndApplyHeader}.
-     *
-     * @return flyweight.
-     */
+    /** The SBE header for {@code wrapAndApplyHeader}. */
     public MessageHeaderEncoder messageHeader() {
         return messageHeader;
     }
 
-    /**
-     * Fills in the header of a reply.
-     *
-     * @param header  of the reply.
-     * @param command that is answered.
-     * @param result  how it ended.
-     * @param reason  what stands behind it.
-     */
+    /** Fills in the header of a reply. */
     public static void fill(
             final ReplyHeaderEncoder header,
             final CommandContext command,
@@ -65,22 +49,13 @@ public final class Replies {
     /**
      * Sends what was encoded.
      *
-     * @param command       that is answered.
      * @param encodedLength of the message without the SBE header.
      */
     public void send(final CommandContext command, final int encodedLength) {
         command.sink().onReply(command.sessionId(), buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
 
-    /**
-     * Answers with a result and its reason.
-     *
-     * @param command  that is answered.
-     * @param result   how it ended.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
-     */
+    /** Answers with a result and its reason. */
     public void send(
             final CommandContext command,
             final ResultCode result,
@@ -93,12 +68,7 @@ public final class Replies {
         send(command, commandReply.encodedLength());
     }
 
-    /**
-     * Answers with a result that says all.
-     *
-     * @param command that is answered.
-     * @param result  how it ended.
-     */
+    /** Answers with a result that says all. */
     public void send(final CommandContext command, final ResultCode result) {
         send(command, result, Reason.NONE, 0, 0);
     }

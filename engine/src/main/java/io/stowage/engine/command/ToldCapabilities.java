@@ -14,25 +14,13 @@ public final class ToldCapabilities {
 
     private ToldCapabilities() {}
 
-    /**
-     * Those that may be enabled once all others have them too.
-     *
-     * @param command that tells them.
-     * @param cluster with the level of the rules.
-     * @param bits    as told.
-     * @return bits.
-     */
+    /** Those that may be enabled once all others have them too: bits. */
     public static long counting(final CommandContext command, final ClusterTable cluster, final long bits) {
         return cluster.level() >= RulesLevel.V0_3 && command.version() < FIRST_SCHEMA ? 0 : bits;
     }
 
     /**
      * Whether this is an operator who speaks for a daemon without knowing its software. The daemon tells by itself when it comes.
-     *
-     * @param command that tells them.
-     * @param cluster with the level of the rules.
-     * @param bits    as told.
-     * @return whether they say nothing.
      */
     public static boolean areUnknown(final CommandContext command, final ClusterTable cluster, final long bits) {
         return bits == 0

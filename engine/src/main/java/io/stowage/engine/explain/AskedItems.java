@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a request asks for, item by item. Its frame must be of a true shape.
  *
- * @param em         that asks.
- * @param version    space version.
  * @param reposition null for an allocation.
  * @param takesSlots whether a reposition may be refused for want of a slot.
  * @param items      in order; their sizes are as written, 0 for the usual one.

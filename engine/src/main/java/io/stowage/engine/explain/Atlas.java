@@ -25,15 +25,6 @@ public final class Atlas {
     private final ChunkSpaceTable space;
     private final MutableDirectBuffer name = new UnsafeBuffer(new byte[Protocol.MAX_NAME_LENGTH]);
 
-    /**
-     * Ties the tables together.
-     *
-     * @param domains zones, racks, bricks.
-     * @param nodes   machines.
-     * @param pools   pools.
-     * @param chunks  chunks.
-     * @param space   terms of the chunks.
-     */
     public Atlas(
             final DomainTable domains,
             final NodeTable nodes,

@@ -81,13 +81,6 @@ public final class Explainer implements PlacementTrace, ReplySink {
     /**
      * Ties the parts together.
      *
-     * @param config         settings.
-     * @param chunks         chunks.
-     * @param limits         of a decision.
-     * @param index          of the candidates.
-     * @param placement      to listen to.
-     * @param atlas          with the names.
-     * @param survey         of all candidates.
      * @param detailedExtent of each item, from 0: the one whose runners-up are wanted.
      */
     public Explainer(
@@ -112,9 +105,6 @@ public final class Explainer implements PlacementTrace, ReplySink {
     /**
      * Reads the request, before it is applied.
      *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @param length of the frame, bytes.
      * @throws IllegalArgumentException if it is no reservation.
      */
     public void read(final DirectBuffer buffer, final int offset, final int length) {
@@ -355,13 +345,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         // Nobody has subscribed to a replay.
     }
 
-    /**
-     * What was written down, once the reservation was applied.
-     *
-     * @param position    of the entry.
-     * @param timestampMs of the entry.
-     * @return all of it.
-     */
+    /** What was written down, once the reservation was applied. */
     public Explanation explanation(final long position, final long timestampMs) {
         final List<Item> told = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {

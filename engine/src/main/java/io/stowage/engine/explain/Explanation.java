@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param position    of the entry, bytes of the log.
  * @param timestampMs of the entry, milliseconds.
  * @param em          extent manager that asked.
- * @param version     space version.
  * @param reposition  why segments are rebuilt or moved; null: new segments are asked for.
  * @param result      of the whole request.
- * @param reason      behind it.
  * @param expected    figure of the reason.
  * @param found       figure of the reason.
  * @param rules       that were in force.
@@ -85,8 +83,6 @@ public record Explanation(
      * @param parity       shards with parity.
      * @param segmentBytes nominal bytes of a segment, as used.
      * @param tier         of the segments.
-     * @param provision    of them.
-     * @param priority     of them.
      * @param purpose      of an allocation.
      * @param isPartial    whether less than all is welcome.
      * @param isStrict     whether strict spread was asked for.
@@ -121,11 +117,7 @@ public record Explanation(
             List<Integer> existing,
             List<Integer> unknown,
             int replace) {
-        /**
-         * Segments that are placed for an extent.
-         *
-         * @return how many.
-         */
+        /** Segments that are placed for an extent. */
         public int segments() {
             return replicas + data + parity;
         }
@@ -142,7 +134,6 @@ public record Explanation(
      * How many chunks each filter left before the first segment of an item was placed.
      *
      * @param poolName    pool of the chunks.
-     * @param registered  known.
      * @param inPool      of these in the pool.
      * @param inUse       of these IN_USE.
      * @param healthy     of these HEALTHY.
@@ -177,8 +168,6 @@ public record Explanation(
     /**
      * A chunk of the pool that takes nothing new, whatever its space.
      *
-     * @param chunk         id.
-     * @param node          id.
      * @param nodeName      name; may be empty.
      * @param adminState    what the operator wants of it.
      * @param health        what is known of it.
@@ -217,13 +206,9 @@ public record Explanation(
     /**
      * A chunk and where it stands.
      *
-     * @param chunk          id.
      * @param port           of its endpoint.
-     * @param node           id.
      * @param nodeName       name; may be empty.
      * @param ip             of the node.
-     * @param zone           name.
-     * @param rack           name.
      * @param brick          name; empty: none.
      * @param capacityBytes  valid capacity of the tier.
      * @param allocatedBytes of the tier, before the segment.
@@ -243,10 +228,9 @@ public record Explanation(
     /**
      * A chunk that could have been chosen.
      *
-     * @param place     of it.
-     * @param load      after placement, as it was compared.
-     * @param roomBytes largest segment that it still took.
-     * @param running   repositions running there.
+     * @param load             after placement, as it was compared.
+     * @param roomBytes        largest segment that it still took.
+     * @param running          repositions running there.
      * @param prioritizedShare share of what prioritized data may take there, after placement; 0: the segment is not of that kind.
      */
     public record Candidate(Place place, double load, long roomBytes, int running, double prioritizedShare) {}
@@ -291,12 +275,9 @@ public record Explanation(
     /**
      * One item of the request.
      *
-     * @param asked    what for.
      * @param result   how it ended.
-     * @param reason   behind it.
      * @param expected figure of the reason.
      * @param found    figure of the reason.
-     * @param granted  extents.
      * @param funnel   null where the item was refused before candidates were looked at.
      * @param headroom null where the item was refused before candidates were looked at, or may use what is kept.
      * @param extents  that were tried, one after the other.
@@ -332,8 +313,7 @@ public record Explanation(
     /**
      * A chunk to read from.
      *
-     * @param chunk id.
-     * @param held  slots that repositions hold there.
+     * @param held slots that repositions hold there.
      */
     public record SourceSlots(int chunk, int held) {}
 }

@@ -36,19 +36,6 @@ public final class Survey {
     private final HeadroomMeasure headroom;
     private final Atlas atlas;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param config    with the limit of slots.
-     * @param chunks    chunks.
-     * @param nodes     machines.
-     * @param paths     between them.
-     * @param space     terms of the chunks.
-     * @param limits    of a decision.
-     * @param placement with the segments placed so far.
-     * @param headroom  to measure.
-     * @param atlas     with the names.
-     */
     public Survey(
             final ConfigTable config,
             final ChunkTable chunks,

@@ -43,19 +43,6 @@ public final class ExtentManagerCommands {
     private final ConnectEmReplyEncoder connectReply = new ConnectEmReplyEncoder();
     private final EmHeartbeatReplyEncoder heartbeatReply = new EmHeartbeatReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster with versions.
-     * @param config  with sizes.
-     * @param senders to identify.
-     * @param ems     extent managers.
-     * @param readiness to promise space.
-     * @param reports to forget.
-     * @param slots   to free.
-     * @param quotas  to divide.
-     * @param replies to answer with.
-     */
     public ExtentManagerCommands(
             final ClusterTable cluster,
             final ConfigTable config,
@@ -77,11 +64,7 @@ public final class ExtentManagerCommands {
         this.replies = replies;
     }
 
-    /**
-     * An extent manager makes itself known; its reservations and rows stay as they are.
-     *
-     * @param command to apply.
-     */
+    /** An extent manager makes itself known; its reservations and rows stay as they are. */
     public void connect(final CommandContext command) {
         connect.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int id = (int) command.header().sender();
@@ -146,8 +129,6 @@ public final class ExtentManagerCommands {
 
     /**
      * An extent manager is alive, and tells what it runs and waits for. Migration, draining and elevating stay off: this version does not steer them yet.
-     *
-     * @param command to apply.
      */
     public void heartbeat(final CommandContext command) {
         final int em = senders.identify(command);
@@ -202,11 +183,7 @@ public final class ExtentManagerCommands {
                 .quotas();
     }
 
-    /**
-     * Forgets an extent manager with all that it reported and reserved.
-     *
-     * @param command to apply.
-     */
+    /** Forgets an extent manager with all that it reported and reserved. */
     public void remove(final CommandContext command) {
         remove.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = ems.findById((int) remove.em());

@@ -75,19 +75,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private int widestBefore;
     private int narrowestBefore;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory  to take it from.
-     * @param cluster with the level of the rules.
-     * @param config with the shares.
-     * @param pools  with the widest extents.
-     * @param chunks chunks.
-     * @param space  terms of the chunks.
-     * @param limits of a decision.
-     * @param order  of the chunks.
-     * @param fill   sums of the pools.
-     */
+    /** Takes the memory. */
     public FormerHeadroom(
             final TableMemory memory,
             final ClusterTable cluster,

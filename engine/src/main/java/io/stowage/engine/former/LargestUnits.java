@@ -35,8 +35,6 @@ final class LargestUnits {
      * Copies the largest values, the first of them first, and zeros where there are fewer.
      *
      * @param from   first position of the units that do not count.
-     * @param to     position behind the last of these.
-     * @param target to copy to.
      * @param wanted how many; no more than {@link #KEPT} less the units that do not count.
      */
     void copyWithout(final int from, final int to, final long[] target, final int wanted) {

@@ -70,8 +70,6 @@ final class RebuildRoom {
     /**
      * Looks at all chunks once, none of them lost, so that {@link #leftWithout} need not.
      *
-     * @param pool       row.
-     * @param tier       code.
      * @param nodesApart whether no two segments of an extent share a node.
      */
     void sum(final int pool, final int tier, final boolean nodesApart) {
@@ -104,10 +102,6 @@ final class RebuildRoom {
     /**
      * The same as {@link #left} with one domain lost, by what {@link #sum} found: only the units of the domain are looked at.
      *
-     * @param from       first position of the domain.
-     * @param to         position behind its last.
-     * @param pool       row.
-     * @param tier       code.
      * @param nodesApart whether no two segments of an extent share a node.
      * @return bytes; negative: not all can be rebuilt; {@link #TOO_FEW_UNITS}.
      */
@@ -163,8 +157,6 @@ final class RebuildRoom {
     /**
      * What new data may take while all that is counted as lost can still be rebuilt.
      *
-     * @param pool       row.
-     * @param tier       code.
      * @param nodesApart whether no two segments of an extent share a node.
      * @return bytes; negative: not all can be rebuilt; {@link #TOO_FEW_UNITS}.
      */

@@ -84,9 +84,6 @@ final class WorstLoss {
     /**
      * What new data may take.
      *
-     * @param pool       row.
-     * @param tier       code.
-     * @param level      of the domain that is lost.
      * @param nodesApart whether no two segments of an extent share a node.
      * @return bytes; {@link Long#MAX_VALUE} where no loss can be rebuilt.
      */

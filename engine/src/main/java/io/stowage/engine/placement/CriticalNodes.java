@@ -68,7 +68,6 @@ final class CriticalNodes {
     /**
      * Starts a request.
      *
-     * @param asked that every extent is like.
      * @param level that no two segments share, of {@link TopologyOrder}; {@link #CHUNKS}.
      */
     void begin(final PlacementRequest asked, final int level) {
@@ -93,12 +92,7 @@ final class CriticalNodes {
                 || none[at + STATES] != fill.stateChanges();
     }
 
-    /**
-     * Finds them, in the order of all chunks, but for those that have a segment of the extent already.
-     *
-     * @param spread of the extent.
-     * @return how many there are.
-     */
+    /** Finds them, in the order of all chunks, but for those that have a segment of the extent already. */
     int find(final Spread spread) {
         measure();
         final long fitting = FittingExtents.count(rooms, nodes, request.width());

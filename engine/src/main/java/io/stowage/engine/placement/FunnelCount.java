@@ -35,13 +35,6 @@ public final class FunnelCount {
     private long countedAt = -1;
     private int counted;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param chunks    chunks.
-     * @param index     of the candidates.
-     * @param placement with the segments placed so far.
-     */
     public FunnelCount(final ChunkTable chunks, final CandidateIndex index, final Placement placement) {
         this.chunks = chunks;
         this.index = index;
@@ -56,11 +49,7 @@ public final class FunnelCount {
         isSeparable = false;
     }
 
-    /**
-     * Counts for a request as it stands, with the segments that were placed before it got stuck.
-     *
-     * @param request that cannot be granted.
-     */
+    /** Counts for a request as it stands, with the segments that were placed before it got stuck. */
     public void count(final PlacementRequest request) {
         states.count(request.pool(), SpaceClass.tier(request.spaceClass()));
         registered = chunks.count();
@@ -107,11 +96,7 @@ public final class FunnelCount {
         return (tier > 0 && !isSeparable) || sharing > 0;
     }
 
-    /**
-     * Writes the counts.
-     *
-     * @param target of a reply.
-     */
+    /** Writes the counts. */
     public void encode(final FunnelEncoder target) {
         target.registered(registered)
                 .inPool(inPool)

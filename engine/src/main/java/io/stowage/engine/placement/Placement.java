@@ -57,17 +57,6 @@ public final class Placement {
     private int lastGroup;
     private int exhausted;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the generator.
-     * @param config  with the thresholds.
-     * @param chunks  chunks.
-     * @param nodes   machines.
-     * @param space   terms of the chunks.
-     * @param limits  of a decision.
-     * @param index   of the candidates.
-     */
     public Placement(
             final ClusterTable cluster,
             final ConfigTable config,
@@ -89,11 +78,7 @@ public final class Placement {
         critical = new CriticalNodes(chunks, limits, index);
     }
 
-    /**
-     * Has every decision told, from now on.
-     *
-     * @param listener to tell.
-     */
+    /** Has every decision told, from now on. */
     public void trace(final PlacementTrace listener) {
         trace = listener;
         choice.trace(listener);
@@ -344,11 +329,7 @@ public final class Placement {
         return RowTable.NONE;
     }
 
-    /**
-     * Whether nothing but slots was missing, where no chunk was found.
-     *
-     * @return true if it is worth while to wait for one.
-     */
+    /** Whether nothing but slots was missing, where no chunk was found: true if it is worth while to wait for one. */
     public boolean lacksSlot() {
         return choice.fullCount() > 0;
     }
@@ -378,24 +359,12 @@ public final class Placement {
         return lastPosition;
     }
 
-    /**
-     * Id of a chunk that was chosen.
-     *
-     * @param position of it.
-     * @return id.
-     */
+    /** Id of a chunk that was chosen. */
     public int id(final int position) {
         return order.id(position);
     }
 
-    /**
-     * Has the end of an item told.
-     *
-     * @param result   how it ended.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
-     */
+    /** Has the end of an item told. */
     public void endItem(final ResultCode result, final Reason reason, final long expected, final long found) {
         trace.onItem(result, reason, expected, found);
     }
@@ -419,12 +388,7 @@ public final class Placement {
         return Math.min(request.segments(), spread.count() - request.existingCount() + unused);
     }
 
-    /**
-     * The hard rules, for a chunk that takes new segments.
-     *
-     * @param chunk row.
-     * @return true if the next segment may stand there.
-     */
+    /** The hard rules, for a chunk that takes new segments: true if the next segment may stand there. */
     public boolean isFeasible(final int chunk) {
         return isSeparable(chunk)
                 && isSpreadEnough(chunk)

@@ -31,12 +31,8 @@ public final class PlacementRequest {
     /**
      * Starts anew.
      *
-     * @param poolRow     row of the pool.
-     * @param classCode   space class of the segments.
-     * @param count       segments of an extent that are asked for.
-     * @param bytes       nominal size of a segment.
-     * @param protecting  whether they protect existing data.
-     * @param strict      whether to refuse rather than share a domain while the pool has one without a segment.
+     * @param count  segments of an extent that are asked for.
+     * @param strict whether to refuse rather than share a domain while the pool has one without a segment.
      */
     public void reset(
             final int poolRow,
@@ -74,29 +70,17 @@ public final class PlacementRequest {
         return takesSlot;
     }
 
-    /**
-     * Changes the pool.
-     *
-     * @param poolRow row of the pool.
-     */
+    /** Changes the pool. */
     public void pool(final int poolRow) {
         pool = poolRow;
     }
 
-    /**
-     * Prefers a chunk for the first segment.
-     *
-     * @param chunk row.
-     */
+    /** Prefers a chunk for the first segment. */
     public void prefer(final int chunk) {
         preferred = chunk;
     }
 
-    /**
-     * Prefers a zone for the majority of the segments, or one of two.
-     *
-     * @param zone row of the domain.
-     */
+    /** Prefers a zone for the majority of the segments, or one of two. */
     public void preferZone(final int zone) {
         preferredZone = zone;
     }
@@ -114,30 +98,17 @@ public final class PlacementRequest {
         return formerPlace;
     }
 
-    /**
-     * Excludes a chunk.
-     *
-     * @param chunk row.
-     */
+    /** Excludes a chunk. */
     public void exclude(final int chunk) {
         excluded[excludedCount++] = chunk;
     }
 
-    /**
-     * Names a chunk that holds a segment of the extent already.
-     *
-     * @param chunk row.
-     */
+    /** Names a chunk that holds a segment of the extent already. */
     public void addExisting(final int chunk) {
         existing[existingCount++] = chunk;
     }
 
-    /**
-     * Whether a chunk was named as one that holds a segment.
-     *
-     * @param chunk row.
-     * @return true if it was.
-     */
+    /** Whether a chunk was named as one that holds a segment: true if it was. */
     public boolean isExisting(final int chunk) {
         for (int i = 0; i < existingCount; i++) {
             if (existing[i] == chunk) {
@@ -233,12 +204,7 @@ public final class PlacementRequest {
         return segmentBytes;
     }
 
-    /**
-     * Whether a chunk must not be used.
-     *
-     * @param chunk row.
-     * @return true if it was excluded.
-     */
+    /** Whether a chunk must not be used: true if it was excluded. */
     public boolean isExcluded(final int chunk) {
         for (int i = 0; i < excludedCount; i++) {
             if (excluded[i] == chunk) {

@@ -72,25 +72,16 @@ public interface PlacementTrace {
      * A chunk was drawn.
      *
      * @param position of it in the order of all chunks.
-     * @param load  after placement, as it is compared.
      */
     void onCandidate(int position, double load);
 
     /**
      * A segment was placed, or cannot be.
      *
-     * @param chunk     row, or {@link io.stowage.engine.table.RowTable#NONE} where no chunk is left.
-     * @param preferred whether it was the preferred chunk.
+     * @param chunk row, or {@link io.stowage.engine.table.RowTable#NONE} where no chunk is left.
      */
     void onChosen(int chunk, boolean preferred);
 
-    /**
-     * An item of the request was decided: what was told since the one before belongs to it.
-     *
-     * @param result   how it ended.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
-     */
+    /** An item of the request was decided: what was told since the one before belongs to it. */
     void onItem(ResultCode result, Reason reason, long expected, long found);
 }

@@ -272,8 +272,7 @@ public final class RegionChoice {
         /**
          * One chunk.
          *
-         * @param position   of it in the order of all chunks.
-         * @param loadThere  after placement, as it is compared.
+         * @param position of it in the order of all chunks.
          */
         void onChunk(int position, double loadThere);
     }
@@ -299,25 +298,12 @@ public final class RegionChoice {
         }
     }
 
-    /**
-     * Load at a position, by the request at hand.
-     *
-     * @param position in the order of all chunks.
-     * @return after placement, as it is compared.
-     */
+    /** Load at a position, by the request at hand. */
     public double loadAt(final int position) {
         return load.of(position);
     }
 
-    /**
-     * Whether one candidate is a better place than another, by all that counts as load.
-     *
-     * @param position   of the one.
-     * @param loadThere  of the one, after placement.
-     * @param other      position of the other.
-     * @param otherLoad  of the other, after placement.
-     * @return true if the one would win, were both drawn.
-     */
+    /** Whether one candidate is a better place than another, by all that counts as load: true if the one would win, were both drawn. */
     public boolean isBetter(final int position, final double loadThere, final int other, final double otherLoad) {
         return load.isLess(position, loadThere, other, otherLoad);
     }

@@ -22,24 +22,13 @@ public final class Speculation {
     private boolean isChosen;
     private long drawnAfter;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param cluster   with the generator.
-     * @param index     of the candidates.
-     * @param placement to choose with.
-     */
     public Speculation(final ClusterTable cluster, final CandidateIndex index, final Placement placement) {
         this.cluster = cluster;
         this.index = index;
         this.placement = placement;
     }
 
-    /**
-     * A request was granted: the next one may be like it.
-     *
-     * @param granted request.
-     */
+    /** A request was granted: the next one may be like it. */
     public void expect(final PlacementRequest granted) {
         if (granted.namesNothing() && !(isExpecting && expected.asksAs(granted))) {
             expected.reset(
@@ -93,8 +82,7 @@ public final class Speculation {
     /**
      * Takes the choice for the first extent of a command, if it was made for a request like this one. It is forgotten in any case.
      *
-     * @param request that was begun.
-     * @param target  gets the chunks, from the first segment on.
+     * @param target gets the chunks, from the first segment on.
      * @return false where they have to be chosen now.
      */
     public boolean take(final PlacementRequest request, final PlacedSegments target) {

@@ -17,11 +17,8 @@ final class Page {
     /**
      * Lays out a page.
      *
-     * @param after       cursor of the query; 0: from the start.
-     * @param pageSize    entries wanted at most; 0: as many as fit.
-     * @param entryLength of one encoded entry, bytes.
-     * @param highWater   of the table.
-     * @param isUsed      whether a row is in use.
+     * @param after    cursor of the query; 0: from the start.
+     * @param pageSize entries wanted at most; 0: as many as fit.
      */
     void lay(
             final long after,

@@ -39,22 +39,7 @@ public final class QueryDispatcher {
     /**
      * Ties the tables together.
      *
-     * @param replies   to answer with.
-     * @param cluster   identity, versions, sums.
-     * @param config    settings.
-     * @param members   where the members of the cluster shall run.
-     * @param domains   zones, racks, bricks.
-     * @param nodes     machines.
-     * @param pools     pools.
-     * @param chunks    chunks.
-     * @param space     terms of the chunks.
-     * @param ems       extent managers.
-     * @param repositions that hold slots.
-     * @param quotas    of extent managers.
-     * @param paths     between nodes.
-     * @param troubles that were noted.
-     * @param headroom  measures what a pool can lose.
-     * @param stateHash computes the hash over all facts.
+     * @param members where the members of the cluster shall run.
      */
     public QueryDispatcher(
             final Replies replies,
@@ -95,12 +80,7 @@ public final class QueryDispatcher {
         clusterQueries.levelHeldBy(members);
     }
 
-    /**
-     * Answers a query.
-     *
-     * @param query        to answer.
-     * @param commandCount entries applied so far.
-     */
+    /** Answers a query. */
     public void dispatch(final CommandContext query, final long commandCount) {
         final Reason fault = CommandShape.check(query.buffer(), 0, query.length());
         if (fault != Reason.NONE) {

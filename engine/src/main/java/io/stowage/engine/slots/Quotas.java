@@ -44,12 +44,7 @@ public final class Quotas implements QuotaDivision.Changes {
     /**
      * Ties the tables together.
      *
-     * @param cluster that numbers changes.
-     * @param config  with the limits.
-     * @param chunks  that own leases.
-     * @param ems     extent managers.
-     * @param rows    with the figures.
-     * @param replies to encode news in.
+     * @param chunks that own leases.
      */
     public Quotas(
             final ClusterTable cluster,
@@ -73,13 +68,7 @@ public final class Quotas implements QuotaDivision.Changes {
         return (int) config.value(setting);
     }
 
-    /**
-     * Takes what an extent manager runs and wants, and divides anew what it shares with others.
-     *
-     * @param from who speaks.
-     * @param em   row.
-     * @param told by the extent manager.
-     */
+    /** Takes what an extent manager runs and wants, and divides anew what it shares with others. */
     public void report(final CommandContext from, final int em, final EmHeartbeatDecoder.QuotasDecoder told) {
         command = from;
         speaker = em;
@@ -176,13 +165,7 @@ public final class Quotas implements QuotaDivision.Changes {
         return rows.chunk(row) == CLUSTER ? 0 : chunks.id(rows.chunk(row));
     }
 
-    /**
-     * Answers a report: what the extent manager does not have yet of what it asked about.
-     *
-     * @param em    row.
-     * @param told  the same once more.
-     * @param reply to fill.
-     */
+    /** Answers a report: what the extent manager does not have yet of what it asked about. */
     public void answer(final int em, final EmHeartbeatDecoder.QuotasDecoder told, final EmHeartbeatReplyEncoder reply) {
         final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(told.count());
         while (told.hasNext()) {
@@ -201,34 +184,21 @@ public final class Quotas implements QuotaDivision.Changes {
         quotas.resetCountToIndex();
     }
 
-    /**
-     * A new incarnation begins without allowances; what the one before ran may run on.
-     *
-     * @param em row.
-     */
+    /** A new incarnation begins without allowances; what the one before ran may run on. */
     public void restarted(final int em) {
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = rows.next(row)) {
             rows.allowance(row, 0, cluster.nextQuotaChange());
         }
     }
 
-    /**
-     * An extent manager goes, and what it ran with it.
-     *
-     * @param em row.
-     */
+    /** An extent manager goes, and what it ran with it. */
     public void forget(final int em) {
         while (ems.firstQuota(em) != RowTable.NONE) {
             rows.remove(ems, ems.firstQuota(em));
         }
     }
 
-    /**
-     * A chunk goes, and nobody sinks from it any more. All are told, for a chunk of the same id may come.
-     *
-     * @param from  command that removes it.
-     * @param chunk row.
-     */
+    /** A chunk goes, and nobody sinks from it any more. All are told, for a chunk of the same id may come. */
     public void chunkRemoved(final CommandContext from, final int chunk) {
         command = from;
         final int kind = CommandKind.SINK.value();

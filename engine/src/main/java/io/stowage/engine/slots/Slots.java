@@ -36,13 +36,7 @@ public final class Slots {
     /**
      * Ties the tables together.
      *
-     * @param cluster    that numbers repositions, and knows how long they take.
-     * @param chunks     with the slots that are held.
-     * @param ems        extent managers.
-     * @param running    repositions that hold slots.
-     * @param waiters    extent managers that wait for slots.
-     * @param candidates to keep up to date.
-     * @param replies    to encode events in.
+     * @param cluster that numbers repositions, and knows how long they take.
      */
     public Slots(
             final ClusterTable cluster,
@@ -61,22 +55,12 @@ public final class Slots {
         this.replies = replies;
     }
 
-    /**
-     * Repositions of an extent manager that hold slots.
-     *
-     * @param em row.
-     * @return how many.
-     */
+    /** Repositions of an extent manager that hold slots. */
     public int held(final int em) {
         return running.countOf(em);
     }
 
-    /**
-     * Whether a chunk has a slot to give.
-     *
-     * @param chunk row.
-     * @return true if it has.
-     */
+    /** Whether a chunk has a slot to give: true if it has. */
     public boolean isFree(final int chunk) {
         return candidates.slots().of(chunk) > 0;
     }
@@ -90,12 +74,8 @@ public final class Slots {
      * Takes a slot at the destination and at each source that is read.
      *
      * @param em          row of the extent manager that runs the reposition.
-     * @param version     of the request.
      * @param destination row of the chunk that is written.
-     * @param sources     rows of chunks.
      * @param sourceCount how many of these are read, the first ones.
-     * @param timestampMs of the log's clock.
-     * @return number of the reposition.
      */
     public long take(
             final int em,
@@ -113,13 +93,7 @@ public final class Slots {
         return number;
     }
 
-    /**
-     * One reposition ended; nothing happens where it is unknown, or somebody else's.
-     *
-     * @param command that says so.
-     * @param em      row of who says so.
-     * @param number  of the reposition.
-     */
+    /** One reposition ended; nothing happens where it is unknown, or somebody else's. */
     public void end(final CommandContext command, final int em, final long number) {
         final int row = running.find(number);
         if (row != RowTable.NONE && running.em(row) == em) {
@@ -132,11 +106,7 @@ public final class Slots {
     /**
      * Those of an extent manager ended whose numbers lie between two, both included, and whose space version is below one.
      *
-     * @param command that says so.
-     * @param from    row to begin with, whose number may be too high.
-     * @param first   lowest number.
-     * @param last    highest number.
-     * @param below   space version.
+     * @param from row to begin with, whose number may be too high.
      * @return the first row whose number is too low, or {@link RowTable#NONE}.
      */
     public int endBetween(
@@ -152,12 +122,7 @@ public final class Slots {
         return row;
     }
 
-    /**
-     * An extent manager goes: what it ran counts no longer.
-     *
-     * @param command that removes it.
-     * @param em      row.
-     */
+    /** An extent manager goes: what it ran counts no longer. */
     public void forget(final CommandContext command, final int em) {
         waiters.forgetExtentManager(em);
         while (ems.firstReposition(em) != RowTable.NONE) {
@@ -186,10 +151,7 @@ public final class Slots {
     /**
      * Has an extent manager wait for a slot of a chunk. Who may lose fewer segments goes first, then whose volume matters more.
      *
-     * @param chunk          row.
-     * @param em             row.
      * @param redundancyLeft segments that the extent may still lose.
-     * @param volumePriority the higher, the earlier.
      */
     public void await(final int chunk, final int em, final int redundancyLeft, final int volumePriority) {
         waiters.add(chunk, em, (MOST_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority);
@@ -220,11 +182,7 @@ public final class Slots {
         }
     }
 
-    /**
-     * A chunk goes, at which no slot is held.
-     *
-     * @param chunk row.
-     */
+    /** A chunk goes, at which no slot is held. */
     public void chunkRemoved(final int chunk) {
         waiters.forgetChunk(chunk);
     }

@@ -18,24 +18,13 @@ public final class AllocationCommands {
     private final ReserveForAllocationDecoder reserve = new ReserveForAllocationDecoder();
     private final ReserveForAllocationReplyEncoder reply = new ReserveForAllocationReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param steps   that all reservations share.
-     * @param item    to place with.
-     * @param replies to answer with.
-     */
     public AllocationCommands(final ReservationSteps steps, final AllocationItem item, final Replies replies) {
         this.steps = steps;
         this.item = item;
         this.replies = replies;
     }
 
-    /**
-     * Grants locations and reserves their space.
-     *
-     * @param command to apply.
-     */
+    /** Grants locations and reserves their space. */
     public void reserve(final CommandContext command) {
         reserve.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!steps.accepts(command, reserve.version())) {

@@ -47,18 +47,7 @@ public final class AllocationItem extends ReservationItem {
     /**
      * Ties the parts together.
      *
-     * @param cluster      with the licence.
-     * @param nominalSize  of segments.
-     * @param pools        pools.
-     * @param domains      zones.
-     * @param chunks       chunks.
-     * @param widths       of extents in use.
-     * @param headroom     that new data leaves alone.
-     * @param former       the same by the rules of before.
-     * @param grant        to write with.
-     * @param placement    to choose with.
-     * @param speculation  that may have chosen already.
-     * @param funnel       to explain with.
+     * @param former the same by the rules of before.
      */
     public AllocationItem(
             final ClusterTable cluster,

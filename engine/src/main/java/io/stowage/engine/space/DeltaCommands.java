@@ -35,16 +35,6 @@ public final class DeltaCommands {
     private final RemoveExtentsDecoder removal = new RemoveExtentsDecoder();
     private final ReportWantedEncoder reportWanted = new ReportWantedEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param senders to identify.
-     * @param ems     extent managers.
-     * @param chunks  chunks.
-     * @param deltas  to change rows with.
-     * @param repeats to leave out.
-     * @param replies to answer with.
-     */
     public DeltaCommands(
             final ExtentManagers senders,
             final ExtentManagerTable ems,
@@ -61,11 +51,7 @@ public final class DeltaCommands {
         this.batch = new DeltaBatch(chunks.capacity());
     }
 
-    /**
-     * Signed changes of rows.
-     *
-     * @param command to apply.
-     */
+    /** Signed changes of rows. */
     public void spaceDelta(final CommandContext command) {
         delta.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, delta.version());
@@ -87,11 +73,7 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /**
-     * THICK segments became THIN.
-     *
-     * @param command to apply.
-     */
+    /** THICK segments became THIN. */
     public void updateProvision(final CommandContext command) {
         provision.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, provision.version());
@@ -113,11 +95,7 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /**
-     * Segments of removed extents are gone.
-     *
-     * @param command to apply.
-     */
+    /** Segments of removed extents are gone. */
     public void removeExtents(final CommandContext command) {
         removal.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, removal.version());

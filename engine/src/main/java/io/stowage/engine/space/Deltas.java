@@ -15,14 +15,6 @@ public final class Deltas {
     private final SpaceRowTable rows;
     private final Settlement settlement;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param ems        extent managers.
-     * @param chunks     chunks.
-     * @param rows       rows in force.
-     * @param settlement of what rows change.
-     */
     public Deltas(
             final ExtentManagerTable ems,
             final ChunkTable chunks,

@@ -30,14 +30,6 @@ public final class ExtentWidths {
     private final ExtentWidthTable widths;
     private final boolean[] isHeld;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the level of the rules.
-     * @param ems    extent managers.
-     * @param pools  pools.
-     * @param widths of their extents.
-     */
     public ExtentWidths(
             final ClusterTable cluster,
             final ExtentManagerTable ems,
@@ -115,10 +107,6 @@ public final class ExtentWidths {
 
     /**
      * The rules of level 3 begin. Those before knew the widest extent of a pool, and not whose it was: whoever has anything there may have any narrower one too, down to a single segment.
-     *
-     * @param chunks       with their pools.
-     * @param rows         of the reports in force.
-     * @param reservations that are open.
      */
     public void begin(final ChunkTable chunks, final SpaceRowTable rows, final ReservationTable reservations) {
         // Reports that the rules of before put in force have left their marks.

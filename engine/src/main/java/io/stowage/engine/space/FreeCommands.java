@@ -33,16 +33,6 @@ public final class FreeCommands {
 
     private int givenCount;
 
-    /**
-     * Creates the handler.
-     *
-     * @param senders      to identify.
-     * @param ems          extent managers.
-     * @param chunks       chunks.
-     * @param reservations to change.
-     * @param repeats      to leave out.
-     * @param replies      to answer with.
-     */
     public FreeCommands(
             final ExtentManagers senders,
             final ExtentManagerTable ems,
@@ -60,11 +50,7 @@ public final class FreeCommands {
         namedSoFar = new int[chunks.capacity()];
     }
 
-    /**
-     * Gives segments of an allocation back.
-     *
-     * @param command to apply.
-     */
+    /** Gives segments of an allocation back. */
     public void freeForAllocation(final CommandContext command) {
         allocation.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = allocation.version();
@@ -79,11 +65,7 @@ public final class FreeCommands {
         free(command, version, bytes, tier, provision, priority, false);
     }
 
-    /**
-     * Gives destinations of repositions back.
-     *
-     * @param command to apply.
-     */
+    /** Gives destinations of repositions back. */
     public void freeForReposition(final CommandContext command) {
         reposition.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = reposition.version();

@@ -31,12 +31,6 @@ public final class Grant {
     private int counted;
     private int written;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param reservations to write to.
-     * @param candidates   to keep up to date.
-     */
     public Grant(final Reservations reservations, final CandidateIndex candidates) {
         this.reservations = reservations;
         this.candidates = candidates;

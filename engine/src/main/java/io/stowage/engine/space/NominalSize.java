@@ -8,11 +8,7 @@ import io.stowage.engine.state.Setting;
 public final class NominalSize {
     private final ConfigTable config;
 
-    /**
-     * Ties it to the configuration.
-     *
-     * @param config with extent size and thin block.
-     */
+    /** Ties it to the configuration. */
     public NominalSize(final ConfigTable config) {
         this.config = config;
     }

@@ -25,10 +25,7 @@ public final class Readiness {
     /**
      * Ties the tables together.
      *
-     * @param cluster with the count of reports owed.
-     * @param chunks  of which a fresh state has none.
-     * @param ems     extent managers.
-     * @param replies to answer with.
+     * @param chunks of which a fresh state has none.
      */
     public Readiness(
             final ClusterTable cluster, final ChunkTable chunks, final ExtentManagerTable ems, final Replies replies) {
@@ -38,11 +35,7 @@ public final class Readiness {
         this.replies = replies;
     }
 
-    /**
-     * The host starts the state of a cluster afresh and names its extent managers.
-     *
-     * @param command to apply.
-     */
+    /** The host starts the state of a cluster afresh and names its extent managers. */
     public void startAfresh(final CommandContext command) {
         startAfresh.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int there = chunks.count() + ems.count();
@@ -64,11 +57,7 @@ public final class Readiness {
         replies.send(command, ResultCode.OK);
     }
 
-    /**
-     * An extent manager connected for the first time: where others still owe a report, it may hold space too.
-     *
-     * @param em row.
-     */
+    /** An extent manager connected for the first time: where others still owe a report, it may hold space too. */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
             owes(em);
@@ -80,11 +69,7 @@ public final class Readiness {
         cluster.addReportsOwed(1);
     }
 
-    /**
-     * An extent manager has reported, or goes.
-     *
-     * @param em row.
-     */
+    /** An extent manager has reported, or goes. */
     public void settled(final int em) {
         if (ems.owesReport(em)) {
             ems.owesReport(em, false);
@@ -92,12 +77,7 @@ public final class Readiness {
         }
     }
 
-    /**
-     * Whether a request for space may be looked at.
-     *
-     * @param command of an extent manager.
-     * @return false after a refusal was sent.
-     */
+    /** Whether a request for space may be looked at: false after a refusal was sent. */
     public boolean accepts(final CommandContext command) {
         final int owed = cluster.reportsOwed();
         if (owed > 0) {

@@ -20,12 +20,6 @@ public final class Repeats {
     private final ClusterTable cluster;
     private final TakenChangeTable taken;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the level of the rules.
-     * @param taken   to look at.
-     */
     public Repeats(final ClusterTable cluster, final TakenChangeTable taken) {
         this.cluster = cluster;
         this.taken = taken;

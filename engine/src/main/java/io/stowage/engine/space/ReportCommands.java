@@ -46,19 +46,6 @@ public final class ReportCommands {
     private final ReportSpaceEndDecoder end = new ReportSpaceEndDecoder();
     private final ReportSpaceReplyEncoder reply = new ReportSpaceReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster with the level of the rules.
-     * @param senders to identify.
-     * @param ems     extent managers.
-     * @param chunks  chunks.
-     * @param staged  rows that are arriving.
-     * @param open    reports that are open.
-     * @param reports to put in force.
-     * @param troubles to note refusals in.
-     * @param replies to answer with.
-     */
     public ReportCommands(
             final ClusterTable cluster,
             final ExtentManagers senders,
@@ -81,11 +68,7 @@ public final class ReportCommands {
         this.replies = replies;
     }
 
-    /**
-     * Starts a report; one that was open is discarded.
-     *
-     * @param command to apply.
-     */
+    /** Starts a report; one that was open is discarded. */
     public void begin(final CommandContext command) {
         begin.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -106,11 +89,7 @@ public final class ReportCommands {
         reply(command, ResultCode.OK, Reason.NONE, 0, 0, version, 0);
     }
 
-    /**
-     * Takes rows of the open report.
-     *
-     * @param command to apply.
-     */
+    /** Takes rows of the open report. */
     public void rows(final CommandContext command) {
         rows.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -168,11 +147,7 @@ public final class ReportCommands {
         return !staged.isFull();
     }
 
-    /**
-     * Ends the report: it takes effect whole, or changes nothing.
-     *
-     * @param command to apply.
-     */
+    /** Ends the report: it takes effect whole, or changes nothing. */
     public void end(final CommandContext command) {
         end.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);

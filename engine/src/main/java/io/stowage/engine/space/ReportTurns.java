@@ -39,8 +39,7 @@ final class ReportTurns {
     /**
      * Makes room for one more row.
      *
-     * @param em    row of the extent manager whose report needs it.
-     * @param nowMs time of the log.
+     * @param em row of the extent manager whose report needs it.
      * @return false if its own report had to give way.
      */
     boolean makeRoom(final int em, final long nowMs) {

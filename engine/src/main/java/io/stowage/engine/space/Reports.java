@@ -31,21 +31,6 @@ public final class Reports implements Reservations.Dropped {
     private final ExtentWidths widths;
     private final ThickGone thickGone;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param ems          extent managers.
-     * @param chunks       chunks.
-     * @param space        terms of the chunks.
-     * @param rows         rows in force.
-     * @param staged       rows that are arriving.
-     * @param reports      reports that are open.
-     * @param takenChanges of extent managers that are forgotten.
-     * @param reservations to drop.
-     * @param settlement   of what rows change.
-     * @param readiness    that a report may bring.
-     * @param widths       of the extents that are reported.
-     */
     public Reports(
             final ExtentManagerTable ems,
             final ChunkTable chunks,
@@ -72,11 +57,7 @@ public final class Reports implements Reservations.Dropped {
         thickGone = new ThickGone(chunks.capacity());
     }
 
-    /**
-     * Forgets a report that is arriving.
-     *
-     * @param em row.
-     */
+    /** Forgets a report that is arriving. */
     public void discard(final int em) {
         staged.discard(reports, em);
         reports.close(em);
@@ -97,8 +78,6 @@ public final class Reports implements Reservations.Dropped {
 
     /**
      * A chunk goes: a report that is arriving may name it, so that all that are open will be refused and come again.
-     *
-     * @param chunkId of the chunk.
      */
     public void chunkRemoved(final int chunkId) {
         for (int em = 0; em < ems.highWater(); em++) {
@@ -215,11 +194,7 @@ public final class Reports implements Reservations.Dropped {
         rows.staged(row, RowTable.NONE);
     }
 
-    /**
-     * Forgets all that an extent manager reported, is reporting and has reserved.
-     *
-     * @param em row.
-     */
+    /** Forgets all that an extent manager reported, is reporting and has reserved. */
     public void forget(final int em) {
         discard(em);
         widths.forget(em);

@@ -33,17 +33,6 @@ public final class RepositionCommands {
     private final ReserveForRepositionReplyEncoder reply = new ReserveForRepositionReplyEncoder();
     private final EndRepositionsDecoder ends = new EndRepositionsDecoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster with the level of the rules.
-     * @param senders to identify.
-     * @param ems     extent managers.
-     * @param slots   that repositions hold.
-     * @param steps   that all reservations share.
-     * @param item    to place with.
-     * @param replies to answer with.
-     */
     public RepositionCommands(
             final ClusterTable cluster,
             final ExtentManagers senders,
@@ -61,11 +50,7 @@ public final class RepositionCommands {
         this.replies = replies;
     }
 
-    /**
-     * Picks source and destination and holds rx.
-     *
-     * @param command to apply.
-     */
+    /** Picks source and destination and holds rx. */
     public void reserve(final CommandContext command) {
         reserve.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!steps.accepts(command, reserve.version())) {
@@ -103,11 +88,7 @@ public final class RepositionCommands {
         replies.send(command, reply.encodedLength());
     }
 
-    /**
-     * Repositions ended: their slots are free. What their end did to space is told by deltas and reports.
-     *
-     * @param command to apply.
-     */
+    /** Repositions ended: their slots are free. What their end did to space is told by deltas and reports. */
     public void end(final CommandContext command) {
         ends.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);

@@ -61,16 +61,7 @@ public final class RepositionItem extends ReservationItem {
     /**
      * Ties the parts together.
      *
-     * @param cluster      with the generator of what varies.
-     * @param nominalSize  of segments.
-     * @param slots        that a reposition holds while it runs.
-     * @param paths        between nodes.
-     * @param chunks       chunks.
-     * @param nodes        machines.
-     * @param domains      where a zone is looked up.
-     * @param grant        to write with.
-     * @param placement    to choose with.
-     * @param funnel       to explain with.
+     * @param slots that a reposition holds while it runs.
      */
     public RepositionItem(
             final ClusterTable cluster,

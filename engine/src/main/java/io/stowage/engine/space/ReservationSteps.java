@@ -27,15 +27,6 @@ public final class ReservationSteps {
     private long found;
     private boolean isAnyGranted;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param senders   to identify.
-     * @param ems       extent managers.
-     * @param readiness to promise space.
-     * @param grant     to write with.
-     * @param replies   to answer with.
-     */
     public ReservationSteps(
             final ExtentManagers senders,
             final ExtentManagerTable ems,

@@ -25,13 +25,6 @@ public final class Reservations {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param ems        extent managers with their versions.
-     * @param rows       reservation rows.
-     * @param accounting to change.
-     */
     public Reservations(final ExtentManagerTable ems, final ReservationTable rows, final SpaceAccounting accounting) {
         this.ems = ems;
         this.rows = rows;

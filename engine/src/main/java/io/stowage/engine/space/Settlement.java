@@ -29,12 +29,6 @@ public final class Settlement {
     private final ChunkSpaceTable space;
     private final SpaceAccounting accounting;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param space      terms of the chunks.
-     * @param accounting to change.
-     */
     public Settlement(final ChunkSpaceTable space, final SpaceAccounting accounting) {
         this.space = space;
         this.accounting = accounting;
@@ -43,8 +37,6 @@ public final class Settlement {
     /**
      * Changes the terms of a chunk.
      *
-     * @param chunk      row of the chunk.
-     * @param spaceClass of the row that changed.
      * @param growth     of its nominal bytes.
      * @param rxGrowth   of its rx bytes.
      * @param becameLive bytes that left pending or rx and may be live now.

@@ -10,23 +10,13 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Term;
 
-/**
- * The only code that changes a byte of any space term, and with it every sum above. Each change is O(1).
- */
+/** The only code that changes a byte of any space term, and with it every sum above. Each change is O(1). */
 public final class SpaceAccounting {
     private final ChunkSpaceTable space;
     private final ClusterTable cluster;
     private final SpaceLimits limits;
     private final CandidateIndex candidates;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param space   terms of the chunks.
-     * @param cluster sums over all chunks.
-     * @param limits     to derive anew.
-     * @param candidates to tell.
-     */
     public SpaceAccounting(
             final ChunkSpaceTable space,
             final ClusterTable cluster,
@@ -38,22 +28,14 @@ public final class SpaceAccounting {
         this.candidates = candidates;
     }
 
-    /**
-     * Makes the space row of a chunk that was just registered.
-     *
-     * @param chunk row of the chunk.
-     */
+    /** Makes the space row of a chunk that was just registered. */
     public void open(final int chunk) {
         final int row = space.create();
         Invariant.check(row == chunk, "chunk and space tables run in step");
         candidates.invalidate();
     }
 
-    /**
-     * Forgets the space row of a chunk on which nothing is left.
-     *
-     * @param chunk row of the chunk.
-     */
+    /** Forgets the space row of a chunk on which nothing is left. */
     public void close(final int chunk) {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             cluster.addCapacity(tier, -space.capacity(chunk, tier));
@@ -67,11 +49,8 @@ public final class SpaceAccounting {
     /**
      * Changes a term.
      *
-     * @param chunk    row of the chunk.
-     * @param tier     code.
-     * @param priority code.
-     * @param term     of {@link Term}.
-     * @param delta    bytes.
+     * @param term  of {@link Term}.
+     * @param delta bytes.
      */
     void add(final int chunk, final int tier, final int priority, final int term, final long delta) {
         if (delta == 0) {
@@ -114,14 +93,12 @@ public final class SpaceAccounting {
     /**
      * Takes over what a keepalive measured of one tier.
      *
-     * @param chunk              row of the chunk.
-     * @param tier               code.
-     * @param total              capacity, bytes.
-     * @param failed             of it, bytes.
-     * @param usedByNormal       measured thin bytes of NORMAL segments.
-     * @param usedByPrioritized  measured thin bytes of PRIORITIZED segments.
-     * @param fence              newest position that the chunk had received before it measured; negative: none.
-     * @param position           of the keepalive: seals what became live before it.
+     * @param total             capacity, bytes.
+     * @param failed            of it, bytes.
+     * @param usedByNormal      measured thin bytes of NORMAL segments.
+     * @param usedByPrioritized measured thin bytes of PRIORITIZED segments.
+     * @param fence             newest position that the chunk had received before it measured; negative: none.
+     * @param position          of the keepalive: seals what became live before it.
      * @return whether the capacity changed; {@link CandidateIndex#chunkChanged} must hear of it.
      */
     public boolean measured(
@@ -170,8 +147,6 @@ public final class SpaceAccounting {
     /**
      * Whether a measurement tells nothing new, and nothing waits for one.
      *
-     * @param chunk             row of the chunk.
-     * @param tier              code.
      * @param total             capacity, bytes.
      * @param failed            of it, bytes.
      * @param usedByNormal      measured thin bytes of NORMAL segments.
@@ -193,22 +168,12 @@ public final class SpaceAccounting {
                 && space.term(chunk, tier, Term.THIN_NEW_AGING) == 0;
     }
 
-    /**
-     * Session over which a chunk's newest measurement came.
-     *
-     * @param chunk row of the chunk.
-     * @return session; 0: none that is known.
-     */
+    /** Session over which a chunk's newest measurement came: session; 0: none that is known. */
     public long measuredOver(final int chunk) {
         return space.session(chunk);
     }
 
-    /**
-     * Notes over which session a measurement came.
-     *
-     * @param chunk     row of the chunk.
-     * @param sessionId of the keepalive.
-     */
+    /** Notes over which session a measurement came. */
     public void measuredOver(final int chunk, final long sessionId) {
         space.session(chunk, sessionId);
     }
@@ -220,13 +185,7 @@ public final class SpaceAccounting {
         }
     }
 
-    /**
-     * Total capacity that a chunk told of a tier.
-     *
-     * @param chunk row of the chunk.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Total capacity that a chunk told of a tier, bytes. */
     public long total(final int chunk, final int tier) {
         return space.total(chunk, tier);
     }
@@ -234,7 +193,6 @@ public final class SpaceAccounting {
     /**
      * Bytes that are reserved on a chunk on which no report counts a segment.
      *
-     * @param chunk row of the chunk.
      * @return what is pending, and the rx, which can only be pending there.
      */
     public long reserved(final int chunk) {
@@ -248,12 +206,7 @@ public final class SpaceAccounting {
         return bytes;
     }
 
-    /**
-     * A chunk no longer offers a tier: it has no capacity there, but nothing that was counted is dropped.
-     *
-     * @param chunk row of the chunk.
-     * @param tier  code.
-     */
+    /** A chunk no longer offers a tier: it has no capacity there, but nothing that was counted is dropped. */
     public void withdrawn(final int chunk, final int tier) {
         cluster.addCapacity(tier, -space.capacity(chunk, tier));
         candidates.capacityChanged(chunk, tier, -space.capacity(chunk, tier));
@@ -263,9 +216,6 @@ public final class SpaceAccounting {
 
     /**
      * Nobody measures a tier any more that a chunk does not offer: what is counted of its thin segments goes as they go from the reports.
-     *
-     * @param chunk row of the chunk.
-     * @param tier  code.
      */
     public void cutToReported(final int chunk, final int tier) {
         for (int priority = 0; priority < SpaceClass.PRIORITIES; priority++) {
@@ -281,11 +231,7 @@ public final class SpaceAccounting {
         }
     }
 
-    /**
-     * Recomputes every sum from the terms.
-     *
-     * @param chunks whose rows are in use.
-     */
+    /** Recomputes every sum from the terms. */
     public void verify(final ChunkTable chunks) {
         final long[] capacity = new long[SpaceClass.TIERS];
         final long[] allocated = new long[SpaceClass.TIERS];

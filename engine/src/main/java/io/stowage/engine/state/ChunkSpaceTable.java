@@ -34,7 +34,6 @@ public final class ChunkSpaceTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity chunks at most.
      */
     public ChunkSpaceTable(final TableMemory memory, final int capacity) {
@@ -64,24 +63,12 @@ public final class ChunkSpaceTable extends RowTable {
         give(chunk);
     }
 
-    /**
-     * Total capacity that a chunk reported.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Total capacity that a chunk reported, bytes. */
     public long total(final int chunk, final int tier) {
         return buffer.getLong(tierOffset(chunk, tier) + TOTAL);
     }
 
-    /**
-     * Failed capacity that a chunk reported.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Failed capacity that a chunk reported, bytes. */
     public long failed(final int chunk, final int tier) {
         return buffer.getLong(tierOffset(chunk, tier) + FAILED);
     }
@@ -89,8 +76,6 @@ public final class ChunkSpaceTable extends RowTable {
     /**
      * Valid capacity: total less failed.
      *
-     * @param chunk row.
-     * @param tier  code.
      * @return bytes.
      */
     public long capacity(final int chunk, final int tier) {
@@ -120,25 +105,12 @@ public final class ChunkSpaceTable extends RowTable {
         buffer.putLong(tierOffset(chunk, 0) + SESSION, sessionId);
     }
 
-    /**
-     * Sum of the terms, both priorities.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Sum of the terms, both priorities, bytes. */
     public long allocated(final int chunk, final int tier) {
         return reserved[tier].allocated(chunk);
     }
 
-    /**
-     * Sum of the terms of one priority.
-     *
-     * @param chunk    row.
-     * @param tier     code.
-     * @param priority code.
-     * @return bytes.
-     */
+    /** Sum of the terms of one priority, bytes. */
     public long allocated(final int chunk, final int tier, final int priority) {
         return reserved[tier].allocated(chunk, priority);
     }
@@ -146,10 +118,7 @@ public final class ChunkSpaceTable extends RowTable {
     /**
      * One term of one priority.
      *
-     * @param chunk    row.
-     * @param tier     code.
-     * @param priority code.
-     * @param term     of {@link Term}.
+     * @param term of {@link Term}.
      * @return bytes.
      */
     public long term(final int chunk, final int tier, final int priority, final int term) {
@@ -161,9 +130,7 @@ public final class ChunkSpaceTable extends RowTable {
     /**
      * One term, both priorities.
      *
-     * @param chunk row.
-     * @param tier  code.
-     * @param term  of {@link Term}.
+     * @param term of {@link Term}.
      * @return bytes.
      */
     public long term(final int chunk, final int tier, final int term) {

@@ -8,21 +8,13 @@ public final class ConfigTable extends RowTable {
     private static final int STRIDE = Long.BYTES;
     private static final Setting[] SETTINGS = Setting.values();
 
-    /**
-     * Takes the memory and fills in the defaults.
-     *
-     * @param memory to take it from.
-     */
+    /** Takes the memory and fills in the defaults. */
     public ConfigTable(final TableMemory memory) {
         super(memory, "config", STRIDE, SETTINGS.length);
         level(RulesLevel.V0_1);
     }
 
-    /**
-     * Takes in what a level of the rules has brought, at its default.
-     *
-     * @param level of the cluster.
-     */
+    /** Takes in what a level of the rules has brought, at its default. */
     public void level(final int level) {
         for (final Setting setting : SETTINGS) {
             if (setting.ordinal() == highWater() && setting.isKnownAt(level)) {
@@ -31,22 +23,12 @@ public final class ConfigTable extends RowTable {
         }
     }
 
-    /**
-     * The value in force.
-     *
-     * @param setting which.
-     * @return in its unit.
-     */
+    /** The value in force. */
     public long value(final Setting setting) {
         return buffer.getLong(offset(setting.ordinal()));
     }
 
-    /**
-     * Changes a value.
-     *
-     * @param setting which.
-     * @param value   within its range.
-     */
+    /** Changes a value. */
     public void value(final Setting setting, final long value) {
         buffer.putLong(offset(setting.ordinal()), value);
     }
@@ -55,7 +37,6 @@ public final class ConfigTable extends RowTable {
      * A share of an amount, rounded down, without overflow.
      *
      * @param amount bytes.
-     * @param ppm    share, parts per million.
      * @return bytes.
      */
     public static long share(final long amount, final long ppm) {

@@ -37,7 +37,6 @@ public final class DomainTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity domains at most.
      */
     public DomainTable(final TableMemory memory, final int capacity) {
@@ -87,7 +86,6 @@ public final class DomainTable extends RowTable {
      * Finds a domain.
      *
      * @param level it must have.
-     * @param id    of the domain.
      * @return row, or {@link #NONE}.
      */
     public int findById(final int level, final int id) {
@@ -138,73 +136,37 @@ public final class DomainTable extends RowTable {
         }
     }
 
-    /**
-     * Whether a row holds a domain.
-     *
-     * @param row index.
-     * @return false for a free row.
-     */
+    /** Whether a row holds a domain: false for a free row. */
     public boolean isUsed(final int row) {
         return nodes(row) != 0;
     }
 
-    /**
-     * Id of a domain.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of a domain. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /**
-     * Level of a domain.
-     *
-     * @param row index.
-     * @return {@link #ZONE}, {@link #RACK} or {@link #BRICK}.
-     */
+    /** Level of a domain: {@link #ZONE}, {@link #RACK} or {@link #BRICK}. */
     public int level(final int row) {
         return buffer.getInt(offset(row) + LEVEL);
     }
 
-    /**
-     * The domain around a domain.
-     *
-     * @param row index.
-     * @return its row, or {@link #NONE} for a zone.
-     */
+    /** The domain around a domain: its row, or {@link #NONE} for a zone. */
     public int parent(final int row) {
         return buffer.getInt(offset(row) + PARENT) - 1;
     }
 
-    /**
-     * Nodes in a domain.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Nodes in a domain. */
     public int nodes(final int row) {
         return buffer.getInt(offset(row) + NODES);
     }
 
-    /**
-     * Domains of a level.
-     *
-     * @param level code.
-     * @return how many.
-     */
+    /** Domains of a level. */
     public int countOf(final int level) {
         return countByLevel[level];
     }
 
-    /**
-     * Writes a domain's name.
-     *
-     * @param row    index.
-     * @param target to write to.
-     * @param offset in the target.
-     */
+    /** Writes a domain's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

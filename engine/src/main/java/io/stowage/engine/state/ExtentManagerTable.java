@@ -50,7 +50,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity extent managers at most.
      */
     public ExtentManagerTable(final TableMemory memory, final int capacity) {
@@ -58,12 +57,7 @@ public final class ExtentManagerTable extends RowTable {
         byId = new LongIndex(memory, capacity);
     }
 
-    /**
-     * Finds an extent manager.
-     *
-     * @param id of it.
-     * @return its row, or {@link #NONE}.
-     */
+    /** Finds an extent manager: its row, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
@@ -90,32 +84,17 @@ public final class ExtentManagerTable extends RowTable {
         }
     }
 
-    /**
-     * Whether a row holds an extent manager.
-     *
-     * @param row index.
-     * @return false for a free row.
-     */
+    /** Whether a row holds an extent manager: false for a free row. */
     public boolean isUsed(final int row) {
         return incarnation(row) != 0 || owesReport(row);
     }
 
-    /**
-     * Id of an extent manager.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of an extent manager. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /**
-     * First of its space rows, which are linked.
-     *
-     * @param row index.
-     * @return row in the space row table, or {@link #NONE}.
-     */
+    /** First of its space rows, which are linked: row in the space row table, or {@link #NONE}. */
     public int firstSpaceRow(final int row) {
         return buffer.getInt(offset(row) + FIRST_SPACE_ROW) - 1;
     }
@@ -123,7 +102,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Changes the head of the list of space rows.
      *
-     * @param row      index.
      * @param spaceRow row in the space row table, or {@link #NONE}.
      */
     public void firstSpaceRow(final int row, final int spaceRow) {
@@ -133,7 +111,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * First of its repositions that hold slots, the newest one; they are linked.
      *
-     * @param row index.
      * @return row in the reposition table, or {@link #NONE}.
      */
     public int firstReposition(final int row) {
@@ -143,7 +120,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Changes the head of the list of repositions.
      *
-     * @param row        index.
      * @param reposition row in the reposition table, or {@link #NONE}.
      */
     public void firstReposition(final int row, final int reposition) {
@@ -164,13 +140,7 @@ public final class ExtentManagerTable extends RowTable {
         FOR_SPACE
     }
 
-    /**
-     * Segments that an extent manager misses.
-     *
-     * @param row  index.
-     * @param what of them.
-     * @return how many.
-     */
+    /** Segments that an extent manager misses. */
     public int missing(final int row, final Missing what) {
         return buffer.getInt(offset(row) + MISSING + what.ordinal() * Integer.BYTES);
     }
@@ -180,12 +150,7 @@ public final class ExtentManagerTable extends RowTable {
                 offset(row) + MISSING + what.ordinal() * Integer.BYTES, (int) Math.min(segments, Integer.MAX_VALUE));
     }
 
-    /**
-     * Slots that these take together.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Slots that these take together. */
     public long slotsNeeded(final int row) {
         return buffer.getLong(offset(row) + SLOTS_NEEDED);
     }
@@ -194,22 +159,12 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + SLOTS_NEEDED, slots);
     }
 
-    /**
-     * What its software can do.
-     *
-     * @param row index.
-     * @return bits.
-     */
+    /** What its software can do: bits. */
     public long capabilities(final int row) {
         return buffer.getLong(offset(row) + CAPABILITIES);
     }
 
-    /**
-     * First of its quotas, which are linked.
-     *
-     * @param row index.
-     * @return row in the quota table, or {@link #NONE}.
-     */
+    /** First of its quotas, which are linked: row in the quota table, or {@link #NONE}. */
     public int firstQuota(final int row) {
         return buffer.getInt(offset(row) + FIRST_QUOTA) - 1;
     }
@@ -217,39 +172,23 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Changes the head of the list of quotas.
      *
-     * @param row   index.
      * @param quota row in the quota table, or {@link #NONE}.
      */
     public void firstQuota(final int row, final int quota) {
         buffer.putInt(offset(row) + FIRST_QUOTA, quota + 1);
     }
 
-    /**
-     * Rows of its last report.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Rows of its last report. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }
 
-    /**
-     * Changes the number of rows in force.
-     *
-     * @param row   index.
-     * @param count rows.
-     */
+    /** Changes the number of rows in force. */
     public void spaceRows(final int row, final int count) {
         buffer.putInt(offset(row) + SPACE_ROWS, count);
     }
 
-    /**
-     * Known incarnation.
-     *
-     * @param row index.
-     * @return incarnation; 0: it has not connected since the state was started afresh.
-     */
+    /** Known incarnation: incarnation; 0: it has not connected since the state was started afresh. */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -258,42 +197,22 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + INCARNATION, incarnation);
     }
 
-    /**
-     * Space version of the last report.
-     *
-     * @param row index.
-     * @return version; 0: none yet.
-     */
+    /** Space version of the last report: version; 0: none yet. */
     public long lastVersion(final int row) {
         return buffer.getLong(offset(row) + LAST_VERSION);
     }
 
-    /**
-     * Notes a report that took effect.
-     *
-     * @param row     index.
-     * @param version of it.
-     */
+    /** Notes a report that took effect. */
     public void lastVersion(final int row, final long version) {
         buffer.putLong(offset(row) + LAST_VERSION, version);
     }
 
-    /**
-     * Time of the last command.
-     *
-     * @param row index.
-     * @return milliseconds.
-     */
+    /** Time of the last command, milliseconds. */
     public long lastSeenMs(final int row) {
         return buffer.getLong(offset(row) + LAST_SEEN);
     }
 
-    /**
-     * Notes a command.
-     *
-     * @param row         index.
-     * @param timestampMs of it.
-     */
+    /** Notes a command. */
     public void lastSeenMs(final int row, final long timestampMs) {
         buffer.putLong(offset(row) + LAST_SEEN, timestampMs);
     }
@@ -301,7 +220,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Whether nothing is placed before the extent manager has reported: since the state was started afresh nobody knows what it holds.
      *
-     * @param row index.
      * @return false once it has, or where there was no such start.
      */
     public boolean owesReport(final int row) {
@@ -324,32 +242,17 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + CAPABILITIES, bits);
     }
 
-    /**
-     * Nominal bytes of the last report.
-     *
-     * @param row index.
-     * @return bytes.
-     */
+    /** Nominal bytes of the last report, bytes. */
     public long reportedBytes(final int row) {
         return buffer.getLong(offset(row) + REPORTED_BYTES);
     }
 
-    /**
-     * Changes the nominal bytes of the last report.
-     *
-     * @param row   index.
-     * @param bytes all.
-     */
+    /** Changes the nominal bytes of the last report. */
     public void reportedBytes(final int row, final long bytes) {
         buffer.putLong(offset(row) + REPORTED_BYTES, bytes);
     }
 
-    /**
-     * Bytes reserved and not yet covered by a report, rx included.
-     *
-     * @param row index.
-     * @return bytes.
-     */
+    /** Bytes reserved and not yet covered by a report, rx included, bytes. */
     public long pendingBytes(final int row) {
         return buffer.getLong(offset(row) + PENDING_BYTES);
     }
@@ -357,7 +260,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Finds the slot of a version.
      *
-     * @param row     index.
      * @param version at least 1.
      * @return slot, or {@link #NONE}.
      */
@@ -391,9 +293,7 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Finds the slot of a version, or gives it one.
      *
-     * @param row         index.
-     * @param version     at least 1.
-     * @param timestampMs of its first reservation.
+     * @param version at least 1.
      * @return slot, or {@link #NONE} if too many versions are in flight.
      */
     public int openVersion(final int row, final long version, final long timestampMs) {
@@ -412,8 +312,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * A new incarnation knows nothing of what the one before had reserved: its next report settles that, whatever version it has. So these versions count as
      * lower than any that there can be.
-     *
-     * @param row index.
      */
     public void leaveVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
@@ -421,12 +319,7 @@ public final class ExtentManagerTable extends RowTable {
         }
     }
 
-    /**
-     * Whether something is reserved that an incarnation before had asked for.
-     *
-     * @param row index.
-     * @return true until a report settles it.
-     */
+    /** Whether something is reserved that an incarnation before had asked for: true until a report settles it. */
     public boolean hasLeftVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) < 0) {
@@ -436,12 +329,7 @@ public final class ExtentManagerTable extends RowTable {
         return false;
     }
 
-    /**
-     * Frees the slot of a version without reservations.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     */
+    /** Frees the slot of a version without reservations. */
     public void closeVersion(final int row, final int slot) {
         buffer.setMemory(versionOffset(row, slot), VERSION_STRIDE, (byte) 0);
     }
@@ -449,7 +337,6 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Version in a slot.
      *
-     * @param row  index.
      * @param slot from 0.
      * @return version; 0: free; negative: an incarnation before the present one reserved under it.
      */
@@ -457,57 +344,27 @@ public final class ExtentManagerTable extends RowTable {
         return buffer.getLong(versionOffset(row, slot) + VERSION);
     }
 
-    /**
-     * When a version got its first reservation.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     * @return milliseconds.
-     */
+    /** When a version got its first reservation, milliseconds. */
     public long versionSinceMs(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + SINCE);
     }
 
-    /**
-     * Bytes reserved for allocation under a version.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     * @return bytes.
-     */
+    /** Bytes reserved for allocation under a version, bytes. */
     public long versionBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + BYTES);
     }
 
-    /**
-     * Bytes reserved for reposition under a version.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     * @return bytes.
-     */
+    /** Bytes reserved for reposition under a version, bytes. */
     public long versionRxBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + RX_BYTES);
     }
 
-    /**
-     * Segments reserved under a version.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     * @return how many.
-     */
+    /** Segments reserved under a version. */
     public int versionSegments(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + SEGMENTS);
     }
 
-    /**
-     * First reservation of a version.
-     *
-     * @param row  index.
-     * @param slot of the version.
-     * @return row in the reservation table, or {@link #NONE}.
-     */
+    /** First reservation of a version: row in the reservation table, or {@link #NONE}. */
     public int firstReservation(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + FIRST_RESERVATION) - 1;
     }
@@ -515,22 +372,13 @@ public final class ExtentManagerTable extends RowTable {
     /**
      * Changes the head of a version's list.
      *
-     * @param row         index.
-     * @param slot        of the version.
      * @param reservation row in the reservation table, or {@link #NONE}.
      */
     public void firstReservation(final int row, final int slot, final int reservation) {
         buffer.putInt(versionOffset(row, slot) + FIRST_RESERVATION, reservation + 1);
     }
 
-    /**
-     * Changes what is reserved under a version.
-     *
-     * @param row      index.
-     * @param slot     of the version.
-     * @param bytes    more or less, for allocation.
-     * @param segments more or less.
-     */
+    /** Changes what is reserved under a version. */
     public void addReserved(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + BYTES, buffer.getLong(offset + BYTES) + bytes);
@@ -538,14 +386,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + PENDING_BYTES, pendingBytes(row) + bytes);
     }
 
-    /**
-     * Changes what is reserved for reposition under a version.
-     *
-     * @param row      index.
-     * @param slot     of the version.
-     * @param bytes    more or less.
-     * @param segments more or less.
-     */
+    /** Changes what is reserved for reposition under a version. */
     public void addReservedRx(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + RX_BYTES, buffer.getLong(offset + RX_BYTES) + bytes);

@@ -32,7 +32,6 @@ public final class ExtentWidthTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      * @param pools    at most.
      */
@@ -42,13 +41,7 @@ public final class ExtentWidthTable extends RowTable {
         inUse = new long[pools * SpaceClass.TIERS];
     }
 
-    /**
-     * Widths of all extents in a tier of a pool.
-     *
-     * @param pool row.
-     * @param tier code.
-     * @return a bit for each; 0: none is known.
-     */
+    /** Widths of all extents in a tier of a pool: a bit for each; 0: none is known. */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];
     }

@@ -20,41 +20,22 @@ public final class MemberListTable extends RowTable {
     private static final int HOST = ZEROS + Integer.BYTES;
     private static final int STRIDE = HOST + HostText.LENGTH;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory to take it from.
-     */
+    /** Takes the memory. */
     public MemberListTable(final TableMemory memory) {
         super(memory, "members", STRIDE, Limits.MAX_MEMBERS);
     }
 
-    /**
-     * Generation of the list.
-     *
-     * @return above 0; 0: there is none.
-     */
+    /** Generation of the list: above 0; 0: there is none. */
     public long generation() {
         return count() == 0 ? 0 : buffer.getLong(offset(0) + GENERATION);
     }
 
-    /**
-     * Id of a member.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of a member. */
     public int member(final int row) {
         return buffer.getInt(offset(row) + MEMBER);
     }
 
-    /**
-     * Writes a member's host.
-     *
-     * @param row    index.
-     * @param target to write to.
-     * @param offset in the target.
-     */
+    /** Writes a member's host. */
     public void copyHost(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + HOST, HostText.LENGTH);
     }

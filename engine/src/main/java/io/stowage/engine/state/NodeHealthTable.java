@@ -38,7 +38,6 @@ public final class NodeHealthTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity nodes at most.
      */
     public NodeHealthTable(final TableMemory memory, final int capacity) {
@@ -196,11 +195,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /**
-     * Drops the rows of nodes that are gone, at the end.
-     *
-     * @param nodes rows of nodes that there are.
-     */
+    /** Drops the rows of nodes that are gone, at the end. */
     public void trimTo(final int nodes) {
         while (highWater() > nodes) {
             dropLast();

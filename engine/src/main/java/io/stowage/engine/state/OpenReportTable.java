@@ -36,7 +36,6 @@ public final class OpenReportTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity extent managers at most.
      */
     public OpenReportTable(final TableMemory memory, final int capacity) {

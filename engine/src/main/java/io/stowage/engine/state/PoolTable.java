@@ -26,7 +26,6 @@ public final class PoolTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity pools at most.
      */
     public PoolTable(final TableMemory memory, final int capacity) {
@@ -34,12 +33,7 @@ public final class PoolTable extends RowTable {
         byId = new LongIndex(memory, capacity);
     }
 
-    /**
-     * Finds a pool.
-     *
-     * @param id of it.
-     * @return its row, or {@link #NONE}.
-     */
+    /** Finds a pool: its row, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
@@ -47,9 +41,7 @@ public final class PoolTable extends RowTable {
     /**
      * Finds a pool by name: pools are few, so their rows are compared one by one.
      *
-     * @param name       buffer with it.
-     * @param nameOffset of it.
-     * @param isTyped    whether it may have other blanks around it than the pool's, where none has just this name.
+     * @param isTyped whether it may have other blanks around it than the pool's, where none has just this name.
      * @return its row, or {@link #NONE}.
      */
     public int findByName(final DirectBuffer name, final int nameOffset, final boolean isTyped) {
@@ -98,32 +90,17 @@ public final class PoolTable extends RowTable {
         }
     }
 
-    /**
-     * Whether a row holds a pool.
-     *
-     * @param row index.
-     * @return false for a free row.
-     */
+    /** Whether a row holds a pool: false for a free row. */
     public boolean isUsed(final int row) {
         return buffer.getByte(offset(row) + NAME) != 0;
     }
 
-    /**
-     * Id of a pool.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of a pool. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /**
-     * Chunks in a pool.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Chunks in a pool. */
     public int chunks(final int row) {
         return buffer.getInt(offset(row) + CHUNKS);
     }
@@ -131,31 +108,18 @@ public final class PoolTable extends RowTable {
     /**
      * Notes a chunk that came or went.
      *
-     * @param row   index.
      * @param delta 1 or -1.
      */
     public void addChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /**
-     * Segments of the widest extent that was ever granted.
-     *
-     * @param row  index.
-     * @param tier code.
-     * @return how many, temporary ones not counted; 0: none was granted.
-     */
+    /** Segments of the widest extent that was ever granted: how many, temporary ones not counted; 0: none was granted. */
     public int width(final int row, final int tier) {
         return buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES);
     }
 
-    /**
-     * Notes an extent that is wider than any before.
-     *
-     * @param row   index.
-     * @param tier  code.
-     * @param width segments.
-     */
+    /** Notes an extent that is wider than any before. */
     public void width(final int row, final int tier, final int width) {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES, (short) width);
     }
@@ -163,8 +127,6 @@ public final class PoolTable extends RowTable {
     /**
      * Segments of the narrowest extent that was ever granted, those of a single segment not counted.
      *
-     * @param row  index.
-     * @param tier code.
      * @return how many; as many as the widest has where no other is known.
      */
     public int narrowest(final int row, final int tier) {
@@ -172,25 +134,13 @@ public final class PoolTable extends RowTable {
         return narrowest == 0 ? width(row, tier) : narrowest;
     }
 
-    /**
-     * Notes the narrowest extent.
-     *
-     * @param row   index.
-     * @param tier  code.
-     * @param width segments.
-     */
+    /** Notes the narrowest extent. */
     public void narrowest(final int row, final int tier, final int width) {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST, (short)
                 (width == width(row, tier) ? 0 : width));
     }
 
-    /**
-     * Writes a pool's name.
-     *
-     * @param row    index.
-     * @param target to write to.
-     * @param offset in the target.
-     */
+    /** Writes a pool's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

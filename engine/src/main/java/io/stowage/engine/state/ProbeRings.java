@@ -22,12 +22,6 @@ public final class ProbeRings {
     private final long[] ring;
     private long builtFor = NOT_BUILT;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the version of the topology.
-     * @param nodes   machines.
-     */
     public ProbeRings(final ClusterTable cluster, final NodeTable nodes) {
         this.cluster = cluster;
         this.nodes = nodes;
@@ -92,7 +86,6 @@ public final class ProbeRings {
     /**
      * Whom a node probes.
      *
-     * @param node   row, of a node with chunks.
      * @param number from 0 to {@link NodeHealthTable#PEERS} - 1.
      * @return row of the other one, or {@link RowTable#NONE} where there is none that was not named before.
      */

@@ -46,7 +46,6 @@ public final class QuotaTable extends LinkedRowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      */
     public QuotaTable(final TableMemory memory, final int capacity) {
@@ -111,11 +110,7 @@ public final class QuotaTable extends LinkedRowTable {
         give(row);
     }
 
-    /**
-     * Fills the gaps between the rows.
-     *
-     * @param ems that lead to the rows.
-     */
+    /** Fills the gaps between the rows. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -125,11 +120,7 @@ public final class QuotaTable extends LinkedRowTable {
         });
     }
 
-    /**
-     * Rebuilds what is derived from the rows.
-     *
-     * @param ems that lead to the rows.
-     */
+    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems) {
         byKey.clear();
         heads.clear();
@@ -143,13 +134,7 @@ public final class QuotaTable extends LinkedRowTable {
         }
     }
 
-    /**
-     * Tells all of them.
-     *
-     * @param ems     that lead to the rows.
-     * @param chunks  that the rows name.
-     * @param visitor to tell.
-     */
+    /** Tells all of them. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final QuotaVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstQuota(em) : NONE; row != NONE; row = next(row)) {

@@ -38,7 +38,6 @@ public final class RepositionTable extends LinkedRowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity repositions at most.
      * @param ems      extent managers at most.
      */
@@ -90,11 +89,7 @@ public final class RepositionTable extends LinkedRowTable {
         give(row);
     }
 
-    /**
-     * Fills the gaps between the rows.
-     *
-     * @param ems that lead to the rows.
-     */
+    /** Fills the gaps between the rows. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -103,12 +98,7 @@ public final class RepositionTable extends LinkedRowTable {
         });
     }
 
-    /**
-     * Rebuilds what is derived from the rows.
-     *
-     * @param ems    that lead to the rows.
-     * @param chunks whose slots are counted.
-     */
+    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byNumber.clear();
         Arrays.fill(counts, 0);
@@ -121,13 +111,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
     }
 
-    /**
-     * Tells all of them.
-     *
-     * @param ems     that lead to the rows.
-     * @param chunks  that the rows name.
-     * @param visitor to tell.
-     */
+    /** Tells all of them. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final RepositionVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstReposition(em) : NONE; row != NONE; row = next(row)) {
@@ -152,12 +136,7 @@ public final class RepositionTable extends LinkedRowTable {
         return buffer.getLong(offset(row) + NUMBER);
     }
 
-    /**
-     * Space version of the request that was granted.
-     *
-     * @param row index.
-     * @return version.
-     */
+    /** Space version of the request that was granted. */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }

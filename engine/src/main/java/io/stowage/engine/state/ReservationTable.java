@@ -31,7 +31,6 @@ public final class ReservationTable extends LinkedRowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      */
     public ReservationTable(final TableMemory memory, final int capacity) {
@@ -66,11 +65,7 @@ public final class ReservationTable extends LinkedRowTable {
         return row == head ? next : head;
     }
 
-    /**
-     * Fills the gaps between the rows.
-     *
-     * @param ems whose versions lead to the rows.
-     */
+    /** Fills the gaps between the rows. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -79,11 +74,7 @@ public final class ReservationTable extends LinkedRowTable {
         });
     }
 
-    /**
-     * Rebuilds what is derived from the rows.
-     *
-     * @param ems whose versions lead to the rows.
-     */
+    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems) {
         byKey.clear();
         for (int em = 0; em < ems.highWater(); em++) {

@@ -75,67 +75,37 @@ public enum Setting {
         this.since = since;
     }
 
-    /**
-     * All settings in the order of their codes.
-     *
-     * @return how many there are.
-     */
+    /** All settings in the order of their codes. */
     public static int settingCount() {
         return BY_CODE.length;
     }
 
-    /**
-     * Finds a setting.
-     *
-     * @param code of its key.
-     * @return the setting, or null where there is none.
-     */
+    /** Finds a setting: the setting, or null where there is none. */
     public static @org.jspecify.annotations.Nullable Setting ofCode(final int code) {
         return code > 0 && code <= BY_CODE.length ? BY_CODE[code - 1] : null;
     }
 
-    /**
-     * Whether there is such a setting at a level of the rules.
-     *
-     * @param level of the cluster.
-     * @return false below the level that brought it.
-     */
+    /** Whether there is such a setting at a level of the rules: false below the level that brought it. */
     public boolean isKnownAt(final int level) {
         return since <= level;
     }
 
-    /**
-     * The key in the schema.
-     *
-     * @return key.
-     */
+    /** The key in the schema. */
     public ConfigKey key() {
         return key;
     }
 
-    /**
-     * Value of a new cluster.
-     *
-     * @return in the unit of the setting.
-     */
+    /** Value of a new cluster. */
     public long defaultValue() {
         return defaultValue;
     }
 
-    /**
-     * Smallest value allowed.
-     *
-     * @return in the unit of the setting.
-     */
+    /** Smallest value allowed. */
     public long minimum() {
         return minimum;
     }
 
-    /**
-     * Largest value allowed.
-     *
-     * @return in the unit of the setting.
-     */
+    /** Largest value allowed. */
     public long maximum() {
         return maximum;
     }

@@ -23,7 +23,6 @@ public final class SlotWaiterTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity chunks at most.
      */
     public SlotWaiterTable(final TableMemory memory, final int capacity) {
@@ -33,8 +32,6 @@ public final class SlotWaiterTable extends RowTable {
     /**
      * Has an extent manager wait, unless there are enough that are as urgent. Of these who came first is first.
      *
-     * @param chunk   row.
-     * @param em      row.
      * @param urgency from 0 to 65,535; the highest is served first.
      */
     public void add(final int chunk, final int em, final int urgency) {
@@ -103,11 +100,7 @@ public final class SlotWaiterTable extends RowTable {
         }
     }
 
-    /**
-     * Drops the rows of chunks that are gone, at the end.
-     *
-     * @param chunks rows of chunks that there are.
-     */
+    /** Drops the rows of chunks that are gone, at the end. */
     public void trimTo(final int chunks) {
         while (highWater() > chunks) {
             dropLast();

@@ -25,24 +25,12 @@ public final class SpaceClass {
 
     private SpaceClass() {}
 
-    /**
-     * Packs a class.
-     *
-     * @param tier      code.
-     * @param provision code.
-     * @param priority  code.
-     * @return class.
-     */
+    /** Packs a class. */
     public static int of(final int tier, final int provision, final int priority) {
         return tier << 2 | provision << 1 | priority;
     }
 
-    /**
-     * Tier of a class.
-     *
-     * @param spaceClass code.
-     * @return code of the tier.
-     */
+    /** Tier of a class: code of the tier. */
     public static int tier(final int spaceClass) {
         return spaceClass >> 2;
     }
@@ -52,22 +40,12 @@ public final class SpaceClass {
         return of(tier(spaceClass), 1, priority(spaceClass));
     }
 
-    /**
-     * Whether a class is thin.
-     *
-     * @param spaceClass code.
-     * @return false for thick.
-     */
+    /** Whether a class is thin: false for thick. */
     public static boolean isThin(final int spaceClass) {
         return (spaceClass & 2) != 0;
     }
 
-    /**
-     * Priority of a class.
-     *
-     * @param spaceClass code.
-     * @return code of the priority.
-     */
+    /** Priority of a class: code of the priority. */
     public static int priority(final int spaceClass) {
         return spaceClass & 1;
     }

@@ -45,7 +45,6 @@ public final class SpaceIndex {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      */
     public SpaceIndex(final TableMemory memory, final int capacity) {

@@ -37,24 +37,14 @@ public final class SpaceLimits {
     private final ChunkSpaceTable space;
     private final TableBuffer buffer;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory to take it from.
-     * @param config with the shares.
-     * @param space  terms of the chunks.
-     */
+    /** Takes the memory. */
     public SpaceLimits(final TableMemory memory, final ConfigTable config, final ChunkSpaceTable space) {
         this.config = config;
         this.space = space;
         buffer = memory.allocate((long) STRIDE * SpaceClass.TIERS * space.capacity());
     }
 
-    /**
-     * Derives everything anew: the configuration changed, or the tables were loaded.
-     *
-     * @param chunks whose rows are in use.
-     */
+    /** Derives everything anew: the configuration changed, or the tables were loaded. */
     public void rebuild(final ChunkTable chunks) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -92,9 +82,7 @@ public final class SpaceLimits {
      * The largest segment that fits within every limit. Those of thin data hold new data back: where it has grown beyond them, a
      * lost segment can still be rebuilt.
      *
-     * @param chunk      row.
-     * @param spaceClass of the segment.
-     * @param protects   whether it protects existing data: recover or a temporary replica.
+     * @param protects whether it protects existing data: recover or a temporary replica.
      * @return bytes; zero or less: none.
      */
     public long room(final int chunk, final int spaceClass, final boolean protects) {
@@ -114,8 +102,6 @@ public final class SpaceLimits {
     /**
      * How much more fits, whatever its class and purpose, while the chunk stays below the high-water mark.
      *
-     * @param chunk row.
-     * @param tier  code.
      * @return bytes; negative where something limits the chunk already.
      */
     public long slack(final int chunk, final int tier) {
@@ -126,92 +112,44 @@ public final class SpaceLimits {
         return tier == SpaceClass.PERFORMANCE ? Math.min(slack, prioritizedRoom(chunk)) : slack;
     }
 
-    /**
-     * What the limits of thin data leave, the headroom apart.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes; zero or less: nothing.
-     */
+    /** What the limits of thin data leave, the headroom apart: bytes; zero or less: nothing. */
     public long thinRoom(final int chunk, final int tier) {
         return Math.min(
                 buffer.getLong(offset(chunk, tier) + WATERMARK) - space.allocated(chunk, tier),
                 nominalLimit(chunk, tier) - nominal(chunk, tier));
     }
 
-    /**
-     * What the share of prioritized data leaves on the performance tier, the headroom apart.
-     *
-     * @param chunk row.
-     * @return bytes; zero or less: nothing.
-     */
+    /** What the share of prioritized data leaves on the performance tier, the headroom apart: bytes; zero or less: nothing. */
     public long prioritizedRoom(final int chunk) {
         return prioritizedLimit(chunk) - space.allocated(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED);
     }
 
-    /**
-     * What a chunk's tier may hold of thick data.
-     *
-     * @param chunk    row.
-     * @param tier     code.
-     * @param protects whether the data protects what exists.
-     * @return bytes.
-     */
+    /** What a chunk's tier may hold of thick data, bytes. */
     public long limit(final int chunk, final int tier, final boolean protects) {
         return buffer.getLong(offset(chunk, tier) + (protects ? PROTECTING : NEW));
     }
 
-    /**
-     * What prioritized data may take of a chunk's performance tier.
-     *
-     * @param chunk row.
-     * @return bytes.
-     */
+    /** What prioritized data may take of a chunk's performance tier, bytes. */
     public long prioritizedLimit(final int chunk) {
         return buffer.getLong(offset(chunk, SpaceClass.PERFORMANCE) + PRIORITIZED);
     }
 
-    /**
-     * Up to what a chunk is filled while others are emptier.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Up to what a chunk is filled while others are emptier, bytes. */
     public long highWater(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + HIGH_WATER);
     }
 
-    /**
-     * Whether a chunk stays below the high-water mark with another segment.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @param bytes of the segment.
-     * @return true if it does.
-     */
+    /** Whether a chunk stays below the high-water mark with another segment: true if it does. */
     public boolean staysBelowHighWater(final int chunk, final int tier, final long bytes) {
         return space.allocated(chunk, tier) + bytes <= highWater(chunk, tier);
     }
 
-    /**
-     * What nominal thin and thick bytes, pending and rx included, may reach.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** What nominal thin and thick bytes, pending and rx included, may reach, bytes. */
     public long nominalLimit(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + OVERSUBSCRIPTION);
     }
 
-    /**
-     * Nominal thin and thick bytes, pending and rx included.
-     *
-     * @param chunk row.
-     * @param tier  code.
-     * @return bytes.
-     */
+    /** Nominal thin and thick bytes, pending and rx included, bytes. */
     public long nominal(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK)
                 + space.term(chunk, tier, Term.THICK_PENDING)
@@ -224,21 +162,14 @@ public final class SpaceLimits {
     /**
      * Whether a segment fits.
      *
-     * @param chunk      row.
-     * @param spaceClass of the segment.
-     * @param bytes      nominal.
-     * @param protects   whether it protects existing data: recover or a temporary replica.
+     * @param protects whether it protects existing data: recover or a temporary replica.
      * @return true within every limit.
      */
     public boolean fits(final int chunk, final int spaceClass, final long bytes, final boolean protects) {
         return bytes <= room(chunk, spaceClass, protects);
     }
 
-    /**
-     * Recomputes what is derived.
-     *
-     * @param chunk row in use.
-     */
+    /** Recomputes what is derived. */
     public void verify(final int chunk) {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             final long capacity = space.capacity(chunk, tier);

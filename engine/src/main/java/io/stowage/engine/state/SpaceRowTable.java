@@ -32,7 +32,6 @@ public final class SpaceRowTable extends LinkedRowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      */
     public SpaceRowTable(final TableMemory memory, final int capacity) {
@@ -72,11 +71,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         give(row);
     }
 
-    /**
-     * Fills the gaps between the rows.
-     *
-     * @param ems whose lists lead to the rows.
-     */
+    /** Fills the gaps between the rows. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -85,12 +80,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         });
     }
 
-    /**
-     * Rebuilds what is derived from the rows.
-     *
-     * @param ems    whose lists lead to the rows.
-     * @param chunks to count their segments.
-     */
+    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byKey.clear();
         for (int em = 0; em < ems.highWater(); em++) {
@@ -104,13 +94,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         }
     }
 
-    /**
-     * Tells all rows.
-     *
-     * @param ems     whose rows they are.
-     * @param chunks  that they are of.
-     * @param visitor to tell.
-     */
+    /** Tells all rows. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final HoldingVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {

@@ -27,7 +27,6 @@ public final class StagedRowTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity rows at most.
      */
     public StagedRowTable(final TableMemory memory, final int capacity) {
@@ -74,11 +73,7 @@ public final class StagedRowTable extends RowTable {
         reports.firstStaged(em, NONE);
     }
 
-    /**
-     * Rebuilds what is derived from the rows.
-     *
-     * @param reports whose lists lead to the rows.
-     */
+    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final OpenReportTable reports) {
         byKey.clear();
         for (int em = 0; em < reports.highWater(); em++) {

@@ -25,7 +25,6 @@ public final class TakenChangeTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity extent managers at most.
      */
     public TakenChangeTable(final TableMemory memory, final int capacity) {

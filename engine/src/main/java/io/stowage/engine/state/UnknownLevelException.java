@@ -7,7 +7,6 @@ public final class UnknownLevelException extends RuntimeException {
     /**
      * Names the version that can go on.
      *
-     * @param level   of the log.
      * @param release first version that knows it, as {@link RulesLevel#release}.
      */
     public UnknownLevelException(final int level, final int release) {

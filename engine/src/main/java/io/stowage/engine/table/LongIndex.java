@@ -36,7 +36,6 @@ public final class LongIndex {
     /**
      * Takes the memory of an index.
      *
-     * @param memory   to take it from.
      * @param capacity keys at most.
      */
     public LongIndex(final TableMemory memory, final int capacity) {
@@ -46,12 +45,7 @@ public final class LongIndex {
         this.limit = capacity;
     }
 
-    /**
-     * Finds the row of a unique key.
-     *
-     * @param key to find.
-     * @return its row, or {@link RowTable#NONE}.
-     */
+    /** Finds the row of a unique key: its row, or {@link RowTable#NONE}. */
     public int find(final long key) {
         int slot = home(key);
         while (true) {
@@ -64,43 +58,22 @@ public final class LongIndex {
         }
     }
 
-    /**
-     * First slot with a key that need not be unique.
-     *
-     * @param key to find.
-     * @return a slot, or {@link RowTable#NONE}.
-     */
+    /** First slot with a key that need not be unique: a slot, or {@link RowTable#NONE}. */
     public int firstSlot(final long key) {
         return probe(key, home(key));
     }
 
-    /**
-     * The slot after one, with the same key.
-     *
-     * @param key  to find.
-     * @param slot found before.
-     * @return a slot, or {@link RowTable#NONE}.
-     */
+    /** The slot after one, with the same key: a slot, or {@link RowTable#NONE}. */
     public int nextSlot(final long key, final int slot) {
         return probe(key, (slot + 1) & mask);
     }
 
-    /**
-     * Row in a slot.
-     *
-     * @param slot that was found.
-     * @return its row.
-     */
+    /** Row in a slot: its row. */
     public int row(final int slot) {
         return buffer.getInt(slot * STRIDE + ROW_OFFSET) - 1;
     }
 
-    /**
-     * Adds a key.
-     *
-     * @param key of the row.
-     * @param row index.
-     */
+    /** Adds a key. */
     public void add(final long key, final int row) {
         Invariant.check(size < limit, "an index holds no more keys than its table has rows");
         int slot = home(key);
@@ -111,12 +84,7 @@ public final class LongIndex {
         size++;
     }
 
-    /**
-     * Removes the entry of a key and row.
-     *
-     * @param key of the row.
-     * @param row index.
-     */
+    /** Removes the entry of a key and row. */
     public void remove(final long key, final int row) {
         int slot = firstSlot(key);
         while (slot != RowTable.NONE && row(slot) != row) {

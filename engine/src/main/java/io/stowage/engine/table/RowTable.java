@@ -43,8 +43,6 @@ public abstract class RowTable {
     /**
      * Takes the memory of a table whose rows never grew.
      *
-     * @param memory   to take it from.
-     * @param name     for snapshots and messages.
      * @param stride   of a row, bytes, a multiple of 8.
      * @param capacity rows at most.
      */
@@ -55,10 +53,7 @@ public abstract class RowTable {
     /**
      * Takes the memory of a table.
      *
-     * @param memory     to take it from.
-     * @param name       for snapshots and messages.
-     * @param rowLengths of a row at each level of the rules, from the first to the last that changed it; bytes, multiples of 8. 0: there was no such
-     *                   table yet.
+     * @param rowLengths of a row at each level of the rules, from the first to the last that changed it; bytes, multiples of 8. 0: there was no such table yet.
      * @param capacity   rows at most.
      */
     protected RowTable(final TableMemory memory, final String name, final int[] rowLengths, final int capacity) {
@@ -70,56 +65,32 @@ public abstract class RowTable {
         this.buffer = memory.allocate(HEADER_LENGTH + (long) stride * capacity);
     }
 
-    /**
-     * Name for snapshots and messages.
-     *
-     * @return the name.
-     */
+    /** Name for snapshots and messages. */
     public final String name() {
         return name;
     }
 
-    /**
-     * Rows at most.
-     *
-     * @return the limit.
-     */
+    /** Rows at most. */
     public final int capacity() {
         return capacity;
     }
 
-    /**
-     * Rows in use.
-     *
-     * @return how many.
-     */
+    /** Rows in use. */
     public final int count() {
         return buffer.getInt(IN_USE_OFFSET);
     }
 
-    /**
-     * One more than the highest row that is used or free for use again: where an ordered walk may stop.
-     *
-     * @return rows.
-     */
+    /** One more than the highest row that is used or free for use again: where an ordered walk may stop. */
     public final int highWater() {
         return buffer.getInt(HIGH_WATER_OFFSET);
     }
 
-    /**
-     * Whether another row can be taken.
-     *
-     * @return false at the limit.
-     */
+    /** Whether another row can be taken: false at the limit. */
     public final boolean isFull() {
         return count() == capacity;
     }
 
-    /**
-     * Takes a row, all zeros.
-     *
-     * @return its index, or {@link #NONE} at the limit.
-     */
+    /** Takes a row, all zeros: its index, or {@link #NONE} at the limit. */
     protected final int take() {
         final int freeHead = buffer.getInt(FREE_HEAD_OFFSET) - 1;
         final int row;
@@ -142,8 +113,6 @@ public abstract class RowTable {
      * Gives a row back and zeroes it. The highest row leaves the table if no other is free, which is when it was taken from
      * there: the row that was freed first can never be the highest, so that this undoes {@link #take()} exactly. Rows that are given back in the reverse order in which they were taken leave the table
      * as it was, byte for byte: what is tried and taken back leaves no trace in the state.
-     *
-     * @param row index.
      */
     protected final void give(final int row) {
         buffer.setMemory(offset(row), stride, (byte) 0);
@@ -165,22 +134,12 @@ public abstract class RowTable {
         buffer.putInt(IN_USE_OFFSET, last);
     }
 
-    /**
-     * Where a row starts.
-     *
-     * @param row index.
-     * @return offset in {@link #buffer}.
-     */
+    /** Where a row starts: offset in {@link #buffer}. */
     protected final int offset(final int row) {
         return HEADER_LENGTH + row * stride;
     }
 
-    /**
-     * Whether the table is part of the state.
-     *
-     * @param level of the rules.
-     * @return false where it came with a later one.
-     */
+    /** Whether the table is part of the state: false where it came with a later one. */
     public final boolean isPartOf(final int level) {
         return rowLength(level) != 0;
     }
@@ -188,9 +147,7 @@ public abstract class RowTable {
     /**
      * Rows that saved bytes hold.
      *
-     * @param length of the bytes.
-     * @param level  of the rules at which they were saved.
-     * @return up to the high water mark.
+     * @param level of the rules at which they were saved.
      */
     public final int rowsIn(final int length, final int level) {
         return (length - HEADER_LENGTH) / rowLength(level);
@@ -206,25 +163,14 @@ public abstract class RowTable {
         return HEADER_LENGTH + rowLength(level) * highWater();
     }
 
-    /**
-     * Hash over {@link #usedLength} bytes, XXH3.
-     *
-     * @param seed  to chain tables with.
-     * @param level of the rules.
-     * @return the hash.
-     */
+    /** Hash over {@link #usedLength} bytes, XXH3. */
     public final long hash(final long seed, final int level) {
         return rowLength(level) == stride
                 ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset(), usedLength(level))
                 : earlier(level).hash(buffer, highWater(), seed);
     }
 
-    /**
-     * Hands the used bytes to a snapshot.
-     *
-     * @param sink  to take them.
-     * @param level of the rules.
-     */
+    /** Hands the used bytes to a snapshot. */
     public final void handTo(final SnapshotSink sink, final int level) {
         if (rowLength(level) == stride) {
             sink.onBytes(buffer, 0, usedLength(level));
@@ -284,11 +230,7 @@ public abstract class RowTable {
     /** Hears of rows that move. */
     @FunctionalInterface
     protected interface Moves {
-        /**
-         * The bytes of a row were copied to another place.
-         *
-         * @param row where it stands now.
-         */
+        /** The bytes of a row were copied to another place. */
         void moved(int row);
     }
 
@@ -306,7 +248,6 @@ public abstract class RowTable {
      * Puts saved bytes in place of all there is; indexes must be rebuilt afterwards.
      *
      * @param source of the bytes.
-     * @param offset in the source.
      * @param length that {@link #usedLength} was.
      * @param level  of the rules at which they were saved; what came with later ones is zero.
      * @throws TooManyRowsException     if they are more rows than this table can take.

@@ -36,20 +36,12 @@ public final class TableMemory implements AutoCloseable {
         return new TableBuffer(segment.address(), (int) length);
     }
 
-    /**
-     * What was taken so far.
-     *
-     * @return bytes.
-     */
+    /** What was taken so far, bytes. */
     public long allocatedBytes() {
         return allocatedBytes;
     }
 
-    /**
-     * What was taken so far, for a host that wants to tell the kernel how to treat it.
-     *
-     * @return read-only views, one for each {@link #allocate}.
-     */
+    /** What was taken so far, for a host that wants to tell the kernel how to treat it: read-only views, one for each {@link #allocate}. */
     public List<MemorySegment> segments() {
         return segments.stream().map(MemorySegment::asReadOnly).toList();
     }

@@ -26,13 +26,6 @@ public final class PoolCommands {
     private final RemovePoolDecoder removePool = new RemovePoolDecoder();
     private final PoolReplyEncoder poolReply = new PoolReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster to take ids from.
-     * @param pools   pools.
-     * @param replies to answer with.
-     */
     public PoolCommands(final ClusterTable cluster, final PoolTable pools, final Replies replies) {
         this.cluster = cluster;
         this.pools = pools;
@@ -46,11 +39,7 @@ public final class PoolCommands {
         pools.create(cluster.nextPoolId(), name, 0);
     }
 
-    /**
-     * Creates a pool; idempotent by name.
-     *
-     * @param command to apply.
-     */
+    /** Creates a pool; idempotent by name. */
     public void createPool(final CommandContext command) {
         createPool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + CreatePoolDecoder.nameEncodingOffset();
@@ -85,11 +74,7 @@ public final class PoolCommands {
         replies.send(command, poolReply.encodedLength());
     }
 
-    /**
-     * Removes an empty pool other than the default one.
-     *
-     * @param command to apply.
-     */
+    /** Removes an empty pool other than the default one. */
     public void removePool(final CommandContext command) {
         removePool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int pool = pools.findById((int) removePool.pool());

@@ -41,7 +41,6 @@ public record BlockDeviceIoctl(long sizeBytes, int logicalBlockBytes, int physic
      * Opens a device for reading, asks and closes it. May block for as long as the device does.
      *
      * @param device its node, as in {@code /dev/nvme0n1}
-     * @return what it answers
      * @throws IOException if the node cannot be opened, is no block device, or this system is not supported
      */
     public static BlockDeviceIoctl of(final Path device) throws IOException {

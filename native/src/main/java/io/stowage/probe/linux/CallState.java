@@ -20,22 +20,12 @@ final class CallState {
 
     private CallState() {}
 
-    /**
-     * A segment to pass as the first argument of a downcall.
-     *
-     * @param allocator whose memory it is
-     * @return the segment, of the linker's layout
-     */
+    /** A segment to pass as the first argument of a downcall. */
     static MemorySegment allocate(final SegmentAllocator allocator) {
         return allocator.allocate(LAYOUT);
     }
 
-    /**
-     * What the last call with this state left there; meaningful only if the call failed.
-     *
-     * @param callState given to the call
-     * @return the kernel's error number
-     */
+    /** What the last call with this state left there; meaningful only if the call failed. */
     static int errno(final MemorySegment callState) {
         return (int) ERRNO_HANDLE.get(callState, 0L);
     }

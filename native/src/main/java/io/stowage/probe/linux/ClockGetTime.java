@@ -54,7 +54,6 @@ public final class ClockGetTime {
     /**
      * Reads a clock.
      *
-     * @param clock which one
      * @return nanoseconds since the clock's start
      * @throws IOException if the kernel refuses or this system is not supported
      */

@@ -85,11 +85,7 @@ public enum Errno {
         this.remedy = remedy;
     }
 
-    /**
-     * The kernel's number.
-     *
-     * @return the number, always positive
-     */
+    /** The kernel's number: the number, always positive. */
     public int code() {
         return code;
     }
@@ -97,7 +93,6 @@ public enum Errno {
     /**
      * One line for a number: meaning, name and what helps.
      *
-     * @param code the kernel's number
      * @return the line; for an unknown number, just the number
      */
     static String describe(final int code) {

@@ -31,7 +31,6 @@ public final class EthtoolIoctl {
          * Reads an answer.
          *
          * @param answer of {@code ETHTOOL_GLINKSETTINGS}
-         * @return what it says
          */
         static LinkSettings in(final MemorySegment answer) {
             return new LinkSettings(
@@ -43,8 +42,6 @@ public final class EthtoolIoctl {
     /**
      * Asks for speed and duplex.
      *
-     * @param card its name
-     * @return what the driver says
      * @throws IOException if the card is gone, its driver does not say, or this system is not supported
      */
     public static LinkSettings linkSettings(final String card) throws IOException {
@@ -69,8 +66,6 @@ public final class EthtoolIoctl {
     /**
      * Asks for the driver.
      *
-     * @param card its name
-     * @return the driver's name
      * @throws IOException if the card is gone, has no driver, or this system is not supported
      */
     public static String driver(final String card) throws IOException {
@@ -85,7 +80,6 @@ public final class EthtoolIoctl {
      * Reads an answer.
      *
      * @param answer of {@code ETHTOOL_GDRVINFO}
-     * @return the driver's name
      */
     static String driverIn(final MemorySegment answer) {
         return answer.getString(EthtoolLayout.DRIVER_OFFSET);

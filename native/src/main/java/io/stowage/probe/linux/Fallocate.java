@@ -24,9 +24,8 @@ public final class Fallocate {
      * Allocates blocks for the first bytes of a file, so that writing them cannot run out of space. Data that is there
      * stays; what is new reads as zero.
      *
-     * @param file open for writing
      * @param lengthBytes how many, more than 0
-     * @param keepSize whether the file's size stays as it is, even if the blocks pass it
+     * @param keepSize    whether the file's size stays as it is, even if the blocks pass it
      * @throws IOException if the kernel refuses; {@link Errno#EOPNOTSUPP} where the file system cannot do it
      */
     public static void allocate(final OpenFile file, final long lengthBytes, final boolean keepSize)

@@ -30,7 +30,6 @@ public final class FileIo {
     /**
      * For the calls on one file.
      *
-     * @param file the open file
      * @param arena of the calling thread; must outlive this object
      */
     public FileIo(final OpenFile file, final Arena arena) {
@@ -42,7 +41,6 @@ public final class FileIo {
      * Reads from the file into all of a buffer.
      *
      * @param buffer native memory; aligned as {@link Statx} says, if the file is open with {@link OpenFlags#DIRECT}
-     * @param offsetBytes from the file's start
      * @return bytes read: fewer than asked for only at the end of the file
      * @throws IOException if the kernel refuses
      */
@@ -62,7 +60,6 @@ public final class FileIo {
      * Writes a buffer to the file.
      *
      * @param buffer native memory; aligned as {@link Statx} says, if the file is open with {@link OpenFlags#DIRECT}
-     * @param offsetBytes from the file's start
      * @return bytes written: fewer than the buffer holds if the file system filled up on the way
      * @throws IOException if the kernel refuses
      */

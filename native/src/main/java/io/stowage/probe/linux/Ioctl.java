@@ -22,10 +22,7 @@ final class Ioctl {
     /**
      * Makes the call.
      *
-     * @param file a device or socket
-     * @param request the kernel's number
      * @param name what is asked of whom, for a refusal
-     * @param argument native memory, changed by the call
      * @throws IOException if the kernel refuses or this system is not supported
      */
     static void call(final OpenFile file, final long request, final String name, final MemorySegment argument)

@@ -27,9 +27,8 @@ final class Libc {
     /**
      * A handle for a function of libc.
      *
-     * @param function the symbol's name
      * @param descriptor the C signature, without the call state
-     * @param options further options, {@link Linker.Option#firstVariadicArg} for variadic functions
+     * @param options    further options, {@link Linker.Option#firstVariadicArg} for variadic functions
      * @return a handle of (call state, arguments of the signature)
      */
     static MethodHandle downcall(

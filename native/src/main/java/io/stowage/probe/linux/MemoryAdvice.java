@@ -36,7 +36,6 @@ public final class MemoryAdvice {
     /**
      * Keeps the pages under a segment in memory.
      *
-     * @param memory native memory
      * @throws IOException if the kernel refuses, mostly for the memlock limit, or this system is not supported
      */
     public static void lock(final MemorySegment memory) throws IOException {
@@ -52,7 +51,6 @@ public final class MemoryAdvice {
     /**
      * Lets the pages under a segment go again; locks do not nest.
      *
-     * @param memory native memory
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static void unlock(final MemorySegment memory) throws IOException {

@@ -7,11 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The attributes of a netlink message. Kernels differ in which they send.
- *
- * @param values by type
- */
+/** The attributes of a netlink message. Kernels differ in which they send. */
 record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
     /**
      * Splits what holds nothing but attributes.
@@ -40,33 +36,17 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
         return new NetlinkAttributes(values);
     }
 
-    /**
-     * A value of at least some length.
-     *
-     * @param type the attribute's
-     * @param minBytes what will be read of it
-     * @return empty if the kernel does not send it
-     */
+    /** A value of at least some length: empty if the kernel does not send it. */
     Optional<ByteBuffer> value(final int type, final int minBytes) {
         return Optional.ofNullable(values.get(type)).filter(value -> value.capacity() >= minBytes);
     }
 
-    /**
-     * An {@code int}.
-     *
-     * @param type the attribute's
-     * @return 0 if the kernel does not send it
-     */
+    /** An {@code int}: 0 if the kernel does not send it. */
     int number(final int type) {
         return value(type, Integer.BYTES).map(value -> value.getInt(0)).orElse(0);
     }
 
-    /**
-     * A text, which ends with a zero.
-     *
-     * @param type the attribute's
-     * @return empty if the kernel does not send it
-     */
+    /** A text, which ends with a zero: empty if the kernel does not send it. */
     String text(final int type) {
         return value(type, 1)
                 .map(value -> StandardCharsets.UTF_8
@@ -75,12 +55,7 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
                 .orElse("");
     }
 
-    /**
-     * The bytes of a value.
-     *
-     * @param type the attribute's
-     * @return none if the kernel does not send it
-     */
+    /** The bytes of a value: none if the kernel does not send it. */
     byte[] bytes(final int type) {
         return value(type, 0)
                 .map(value -> {
@@ -94,7 +69,6 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
     /**
      * The attributes in an attribute.
      *
-     * @param type the outer one's
      * @return none if the kernel does not send it
      * @throws IOException if a length does not fit
      */

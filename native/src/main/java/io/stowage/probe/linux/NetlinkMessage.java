@@ -17,7 +17,6 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
     /**
      * Splits a datagram.
      *
-     * @param datagram as received
      * @return its messages, which share its bytes
      * @throws IOException if a length does not fit
      */
@@ -43,8 +42,6 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
     /**
      * The attributes behind the header of the message's type.
      *
-     * @param headerBytes that header's length
-     * @return the attributes
      * @throws IOException if a length does not fit
      */
     NetlinkAttributes attributes(final int headerBytes) throws IOException {
@@ -54,24 +51,12 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
         return NetlinkAttributes.in(slice(body, headerBytes, body.capacity() - headerBytes));
     }
 
-    /**
-     * Bytes of a buffer, in the processor's order.
-     *
-     * @param bytes the buffer
-     * @param offset of the first
-     * @param length how many
-     * @return a buffer that shares them
-     */
+    /** Bytes of a buffer, in the processor's order. */
     static ByteBuffer slice(final ByteBuffer bytes, final int offset, final int length) {
         return bytes.slice(offset, length).order(ByteOrder.nativeOrder());
     }
 
-    /**
-     * Where the next message or attribute begins.
-     *
-     * @param length of this one
-     * @return the length with what fills it up
-     */
+    /** Where the next message or attribute begins: the length with what fills it up. */
     static int aligned(final int length) {
         return (length + NetlinkLayout.ALIGNMENT_BYTES - 1) & -NetlinkLayout.ALIGNMENT_BYTES;
     }

@@ -16,7 +16,6 @@ public record NetworkAddress(int linkIndex, InetAddress address, int prefixLengt
     /**
      * All addresses in the network namespace of the calling thread.
      *
-     * @return by card
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static List<NetworkAddress> all() throws IOException {
@@ -26,8 +25,6 @@ public record NetworkAddress(int linkIndex, InetAddress address, int prefixLengt
     /**
      * The addresses of an answer.
      *
-     * @param messages of the kernel
-     * @return in their order
      * @throws IOException if a length does not fit
      */
     static List<NetworkAddress> in(final List<NetlinkMessage> messages) throws IOException {

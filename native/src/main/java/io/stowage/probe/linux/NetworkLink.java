@@ -46,9 +46,6 @@ public record NetworkLink(
     /**
      * Counters of one direction.
      *
-     * @param bytes in packets
-     * @param packets all
-     * @param errors broken packets
      * @param drops packets for which there was no room; of those received, also what only the card saw
      */
     public record Counters(long bytes, long packets, long errors, long drops) {}
@@ -56,7 +53,6 @@ public record NetworkLink(
     /**
      * All cards in the network namespace of the calling thread.
      *
-     * @return by their numbers
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static List<NetworkLink> all() throws IOException {
@@ -66,8 +62,6 @@ public record NetworkLink(
     /**
      * The cards of an answer.
      *
-     * @param messages of the kernel
-     * @return in their order
      * @throws IOException if a length does not fit
      */
     static List<NetworkLink> in(final List<NetlinkMessage> messages) throws IOException {

@@ -36,9 +36,7 @@ public final class OpenFile implements AutoCloseable {
     /**
      * Opens a file that is there.
      *
-     * @param path the file
      * @param flags of {@link OpenFlags}; {@link OpenFlags#CLOSE_ON_EXEC} is added
-     * @return the open file
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static OpenFile open(final Path path, final int flags) throws IOException {
@@ -48,9 +46,7 @@ public final class OpenFile implements AutoCloseable {
     /**
      * Creates a file that must not be there yet, readable and writable by its owner alone.
      *
-     * @param path the file
      * @param flags of {@link OpenFlags}, added to those for reading, writing and creating
-     * @return the open file
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static OpenFile create(final Path path, final int flags) throws IOException {
@@ -78,7 +74,6 @@ public final class OpenFile implements AutoCloseable {
      * Opens a socket for routing messages. It answers for the network namespace of the calling thread, and takes the
      * ioctls of network cards as well.
      *
-     * @return the open socket
      * @throws IOException if the kernel refuses or this system is not supported
      */
     static OpenFile routeSocket() throws IOException {
@@ -98,11 +93,7 @@ public final class OpenFile implements AutoCloseable {
         }
     }
 
-    /**
-     * The descriptor, for the calls of this package.
-     *
-     * @return the number
-     */
+    /** The descriptor, for the calls of this package. */
     int descriptor() {
         if (descriptor == CLOSED) {
             throw new IllegalStateException(name + " is closed already; open it again");

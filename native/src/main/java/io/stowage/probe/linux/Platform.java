@@ -15,11 +15,7 @@ public enum Platform {
     private static final String OS_ARCH = System.getProperty("os.arch", "an unnamed processor");
     private static final Platform CURRENT = of(OS_NAME, OS_ARCH);
 
-    /**
-     * The platform this JVM runs on.
-     *
-     * @return the platform, {@link #UNSUPPORTED} if it is none of the known ones
-     */
+    /** The platform this JVM runs on: the platform, {@link #UNSUPPORTED} if it is none of the known ones. */
     public static Platform current() {
         return CURRENT;
     }
@@ -42,20 +38,12 @@ public enum Platform {
         };
     }
 
-    /**
-     * Whether native calls can be made on this platform.
-     *
-     * @return true for Linux on x86-64 or AArch64
-     */
+    /** Whether native calls can be made on this platform: true for Linux on x86-64 or AArch64. */
     public boolean isSupported() {
         return this != UNSUPPORTED;
     }
 
-    /**
-     * Why native calls cannot be made by this JVM.
-     *
-     * @return one line that names the system and what is needed
-     */
+    /** Why native calls cannot be made by this JVM: one line that names the system and what is needed. */
     static String unsupportedReason() {
         return "not supported on " + OS_NAME + " " + OS_ARCH + "; needs Linux on x86-64 or AArch64";
     }

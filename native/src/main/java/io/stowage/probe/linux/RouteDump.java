@@ -34,7 +34,6 @@ final class RouteDump {
      * Asks for all there are, in the network namespace of the calling thread.
      *
      * @param request {@link NetlinkLayout#RTM_GETLINK} or {@link NetlinkLayout#RTM_GETADDR}
-     * @return the answers
      * @throws IOException if the kernel refuses or this system is not supported
      */
     static List<NetlinkMessage> of(final int request) throws IOException {
@@ -83,9 +82,6 @@ final class RouteDump {
     /**
      * Adds a datagram's answers.
      *
-     * @param datagram as received
-     * @param messages to add them to
-     * @return whether more will come
      * @throws IOException if the kernel refused, or a length does not fit
      */
     static boolean add(final byte[] datagram, final List<NetlinkMessage> messages) throws IOException {

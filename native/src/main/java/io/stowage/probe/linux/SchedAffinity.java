@@ -59,7 +59,6 @@ public final class SchedAffinity {
      * Lets the calling thread run only on the given CPUs. The kernel silently drops those that are offline or outside
      * the thread's cpuset, and refuses with {@link Errno#EINVAL} if none is left.
      *
-     * @param cpus one bit a CPU
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static void restrictTo(final BitSet cpus) throws IOException {

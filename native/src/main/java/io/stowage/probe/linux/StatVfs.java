@@ -16,13 +16,10 @@ import java.nio.file.Path;
  * {@code statvfs(3)}: what a file system has and has left. Counts are the kernel's unsigned ones: a negative number
  * here is a count beyond {@link Long#MAX_VALUE}.
  *
- * @param fragmentBytes the unit of the block counts
- * @param blockCount all blocks
- * @param freeBlockCount free blocks, those kept for root included
+ * @param fragmentBytes       the unit of the block counts
+ * @param freeBlockCount      free blocks, those kept for root included
  * @param availableBlockCount free blocks for everybody
- * @param fileCount all inodes
- * @param freeFileCount free inodes
- * @param readOnly whether it is mounted without writing
+ * @param readOnly            whether it is mounted without writing
  */
 public record StatVfs(
         long fragmentBytes,
@@ -39,8 +36,6 @@ public record StatVfs(
     /**
      * Asks for the file system that a path is on. May block for as long as the file system does.
      *
-     * @param path any file or directory
-     * @return what the kernel says
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static StatVfs of(final Path path) throws IOException {

@@ -42,8 +42,6 @@ public final class Statx {
     /**
      * Finds the mount of a path; follows symbolic links, mounts nothing.
      *
-     * @param path any file or directory
-     * @return its place
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static Place placeOf(final Path path) throws IOException {
@@ -66,7 +64,6 @@ public final class Statx {
     /**
      * Asks how direct I/O on a file must be aligned.
      *
-     * @param file an open file
      * @return the alignment; empty if the kernel (before Linux 6.1) or the file system does not say
      * @throws IOException if the kernel refuses or this system is not supported
      */

@@ -24,7 +24,6 @@ public record Uname(String system, String hostName, String release, String machi
     /**
      * Asks the kernel.
      *
-     * @return what it says
      * @throws IOException if the kernel refuses or this system is not supported
      */
     public static Uname current() throws IOException {

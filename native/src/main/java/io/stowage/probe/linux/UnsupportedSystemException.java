@@ -15,11 +15,7 @@ public final class UnsupportedSystemException extends IOException {
         super(message);
     }
 
-    /**
-     * The exception of a system that is none of {@link Platform}'s.
-     *
-     * @return an exception that names this system
-     */
+    /** The exception of a system that is none of {@link Platform}'s. */
     public static UnsupportedSystemException ofThisSystem() {
         return new UnsupportedSystemException(Platform.unsupportedReason());
     }

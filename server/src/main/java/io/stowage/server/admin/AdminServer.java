@@ -49,7 +49,6 @@ public final class AdminServer implements AutoCloseable {
      * Opens the port. One that is taken is no reason not to serve the cluster.
      *
      * @param settings where to listen; null: nowhere.
-     * @param status   of the host.
      * @return the server; null where there is none.
      */
     public static @Nullable AdminServer open(final @Nullable AdminSettings settings, final HostStatus status) {
@@ -86,11 +85,7 @@ public final class AdminServer implements AutoCloseable {
         LOGGER.info("metrics, health and readiness at {}", url());
     }
 
-    /**
-     * Where it listens.
-     *
-     * @return as in {@code http://localhost:5707}.
-     */
+    /** Where it listens: as in {@code http://localhost:5707}. */
     public String url() {
         final InetSocketAddress address = http.getAddress();
         final String host = address.getHostString();

@@ -69,12 +69,7 @@ public enum ChunkMetric {
         return Metric.split(ownLabels);
     }
 
-    /**
-     * The figure as one page tells it.
-     *
-     * @param scope of the page.
-     * @return the metric.
-     */
+    /** The figure as one page tells it. */
     public Metric of(final Scope scope) {
         final List<String> labels = new ArrayList<>(scope.labels());
         labels.addAll(ownLabels());

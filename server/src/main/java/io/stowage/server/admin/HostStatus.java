@@ -46,20 +46,12 @@ public final class HostStatus {
         isLeading = value;
     }
 
-    /**
-     * The counters, new ones whenever a member joins its cluster again.
-     *
-     * @param value of this host.
-     */
+    /** The counters, new ones whenever a member joins its cluster again. */
     public void counters(final ServerCounters value) {
         counters = value;
     }
 
-    /**
-     * The cluster that is served.
-     *
-     * @param value its UUID.
-     */
+    /** The cluster that is served. */
     public void cluster(final UUID value) {
         cluster = value;
     }

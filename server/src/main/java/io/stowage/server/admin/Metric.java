@@ -14,11 +14,7 @@ public interface Metric {
         HISTOGRAM
     }
 
-    /**
-     * How its value behaves.
-     *
-     * @return its type.
-     */
+    /** How its value behaves. */
     Type type();
 
     /**
@@ -28,18 +24,10 @@ public interface Metric {
      */
     String metricName();
 
-    /**
-     * What it counts.
-     *
-     * @return one line.
-     */
+    /** What it counts. */
     String description();
 
-    /**
-     * What tells its values apart.
-     *
-     * @return names of labels; none: there is one value.
-     */
+    /** What tells its values apart: names of labels; none: there is one value. */
     List<String> labels();
 
     /** Labels as enums keep them, for a list may change. */

@@ -50,9 +50,7 @@ public final class StateQueries {
     /**
      * Asks. For any thread but the engine's.
      *
-     * @param frame     SBE header and message of a query.
-     * @param length    of the frame, bytes.
-     * @param timeoutNs to wait for the answer.
+     * @param frame SBE header and message of a query.
      * @return the reply, valid until the next call; null where the engine's thread did not answer in time.
      */
     public synchronized @Nullable DirectBuffer ask(final DirectBuffer frame, final int length, final long timeoutNs) {
@@ -74,7 +72,6 @@ public final class StateQueries {
     /**
      * Answers, if somebody asks. Belongs to the engine's thread; costs one read where nobody does.
      *
-     * @param engine to read.
      * @return 1 if there was a query, else 0.
      */
     public int answer(final Engine engine) {

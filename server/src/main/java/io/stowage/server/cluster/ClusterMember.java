@@ -40,20 +40,12 @@ public final class ClusterMember implements AutoCloseable {
         return new ClusterMember(MemberAssembly.start(context.conclude()));
     }
 
-    /**
-     * The settings of this member.
-     *
-     * @return concluded context.
-     */
+    /** The settings of this member. */
     public ClusterMemberContext context() {
         return assembly.context();
     }
 
-    /**
-     * Which member this is.
-     *
-     * @return its id.
-     */
+    /** Which member this is. */
     public int memberId() {
         return assembly.context().memberId();
     }
@@ -67,11 +59,7 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.isRunning();
     }
 
-    /**
-     * Why it ended by itself.
-     *
-     * @return what went wrong, or null.
-     */
+    /** Why it ended by itself: what went wrong, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();
     }
@@ -85,38 +73,22 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.movedTo();
     }
 
-    /**
-     * Whether it leads, and answers clients.
-     *
-     * @return true for the leader.
-     */
+    /** Whether it leads, and answers clients: true for the leader. */
     public boolean isLeader() {
         return assembly.isLeader();
     }
 
-    /**
-     * Who leads, as far as this member has heard.
-     *
-     * @return id of the leader of the newest term in its log; {@link #NO_LEADER} before the first.
-     */
+    /** Who leads, as far as this member has heard: id of the leader of the newest term in its log; {@link #NO_LEADER} before the first. */
     public int leaderMember() {
         return assembly.figures().leaderMember();
     }
 
-    /**
-     * How far its state has come.
-     *
-     * @return position of the last entry applied, bytes, as a standalone server counts it.
-     */
+    /** How far its state has come: position of the last entry applied, bytes, as a standalone server counts it. */
     public long position() {
         return assembly.figures().position();
     }
 
-    /**
-     * How many entries its state has seen.
-     *
-     * @return their count since the cluster began.
-     */
+    /** How many entries its state has seen. */
     public long commands() {
         return assembly.figures().commands();
     }
@@ -130,11 +102,7 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.commitPosition();
     }
 
-    /**
-     * Snapshots that this member's consensus module has finished since it joined the cluster last.
-     *
-     * @return their count.
-     */
+    /** Snapshots that this member's consensus module has finished since it joined the cluster last. */
     public long snapshotCount() {
         return assembly.snapshotCount();
     }
@@ -148,29 +116,17 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.takeSnapshot();
     }
 
-    /**
-     * Where metrics, health and readiness are served.
-     *
-     * @return as in {@code http://localhost:5710}; null: nowhere.
-     */
+    /** Where metrics, health and readiness are served: as in {@code http://localhost:5710}; null: nowhere. */
     public @Nullable String adminUrl() {
         return assembly.adminUrl();
     }
 
-    /**
-     * Where clients of this machine find the media driver.
-     *
-     * @return directory of the driver.
-     */
+    /** Where clients of this machine find the media driver. */
     public String aeronDirectoryName() {
         return assembly.context().media().aeronDirectoryName();
     }
 
-    /**
-     * Where it stood when it stopped.
-     *
-     * @return the summary; null before {@link #close()}.
-     */
+    /** Where it stood when it stopped: the summary; null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
         return assembly.summary();
     }

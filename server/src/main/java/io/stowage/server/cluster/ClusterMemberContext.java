@@ -65,12 +65,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return log;
     }
 
-    /**
-     * The cluster, the same for all members. A directory of another cluster is refused.
-     *
-     * @param value UUID.
-     * @return this.
-     */
+    /** The cluster, the same for all members. A directory of another cluster is refused. */
     public ClusterMemberContext clusterId(final UUID value) {
         requireNotConcluded();
         clusterId = value;
@@ -86,7 +81,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * All members, as {@link MemberEndpoints#parse}.
      *
      * @param value like {@code 0=host0:5710,1=host1:5710,2=host2:5710}.
-     * @return this.
      * @throws ServerException if it cannot be read.
      */
     public ClusterMemberContext members(final String value) {
@@ -100,12 +94,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return Objects.requireNonNull(members, "members are not set");
     }
 
-    /**
-     * Which of the members this is.
-     *
-     * @param value id.
-     * @return this.
-     */
+    /** Which of the members this is. */
     public ClusterMemberContext memberId(final int value) {
         requireNotConcluded();
         memberId = value;
@@ -121,7 +110,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * The state that a cluster begins with, where this member alone makes its first snapshot.
      *
      * @param value data directory of a server that stands alone, and is stopped; it is only read. Null: an empty state.
-     * @return this.
      */
     public ClusterMemberContext firstState(final @Nullable Path value) {
         requireNotConcluded();
@@ -150,7 +138,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * On which node of the topology this member stands: when that enters maintenance, a leader lets another member lead.
      *
      * @param value name or id of the node, as the cluster knows it; empty: nothing is watched.
-     * @return this.
      */
     public ClusterMemberContext node(final String value) {
         requireNotConcluded();
@@ -168,7 +155,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * which holds it up for that long.
      *
      * @param value bytes; 0: members compare their states only when one begins to lead.
-     * @return this.
      */
     public ClusterMemberContext hashIntervalBytes(final long value) {
         requireNotConcluded();
@@ -186,7 +172,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * majority loses acknowledged commands. BATCH: that too, for every append of the log is forced on a majority before it counts.
      *
      * @param value level, best the same on all members.
-     * @return this.
      */
     public ClusterMemberContext syncLevel(final SyncLevel value) {
         requireNotConcluded();
@@ -203,7 +188,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * Whether the member writes what it applies into a journal of its own, so that all tools work on its directory.
      *
      * @param value true by default.
-     * @return this.
      */
     public ClusterMemberContext journal(final boolean value) {
         requireNotConcluded();
@@ -232,7 +216,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * Whether chunks may speak to the member in datagrams, on the port behind its own: thousands of them cost a row each, and no streams.
      *
      * @param value default: true.
-     * @return this.
      */
     public ClusterMemberContext takesDatagrams(final boolean value) {
         requireNotConcluded();
@@ -248,7 +231,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     /**
      * Checks the settings; they may not be changed afterwards.
      *
-     * @return this.
      * @throws ServerException if they do not fit together, naming them.
      */
     public ClusterMemberContext conclude() {

@@ -34,7 +34,6 @@ public final class ElectionContext {
      * Silence of the leader after which the others elect another one.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public ElectionContext electionTimeoutNs(final long value) {
         requireNotConcluded();
@@ -51,7 +50,6 @@ public final class ElectionContext {
      * Time between heartbeats of the leader.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public ElectionContext heartbeatIntervalNs(final long value) {
         requireNotConcluded();
@@ -69,7 +67,6 @@ public final class ElectionContext {
      * before it tries again.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public ElectionContext candidateTimeoutNs(final long value) {
         requireNotConcluded();
@@ -86,7 +83,6 @@ public final class ElectionContext {
      * Time that a member which starts waits for all others before a majority is enough for it.
      *
      * @param value nanoseconds, at least twice the election timeout.
-     * @return this.
      */
     public ElectionContext startupCanvassTimeoutNs(final long value) {
         requireNotConcluded();

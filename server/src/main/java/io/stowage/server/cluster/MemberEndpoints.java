@@ -38,29 +38,17 @@ public record MemberEndpoints(List<Member> members) {
      * @param port first of its ports: that of the ingress.
      */
     public record Member(int id, String host, int port) {
-        /**
-         * Where clients reach it.
-         *
-         * @return host:port.
-         */
+        /** Where clients reach it: host:port. */
         public String ingress() {
             return endpoint(0);
         }
 
-        /**
-         * Where the other members, and backups, reach its consensus module.
-         *
-         * @return host:port.
-         */
+        /** Where the other members, and backups, reach its consensus module: host:port. */
         public String consensus() {
             return endpoint(CONSENSUS);
         }
 
-        /**
-         * Where the other members, and backups, reach its archive.
-         *
-         * @return host:port.
-         */
+        /** Where the other members, and backups, reach its archive: host:port. */
         public String archive() {
             return endpoint(ARCHIVE);
         }
@@ -88,8 +76,6 @@ public record MemberEndpoints(List<Member> members) {
     /**
      * Reads the members.
      *
-     * @param text as configured.
-     * @return the members.
      * @throws ServerException if it cannot be read, or two members share an id or a port, naming them.
      */
     public static MemberEndpoints parse(final String text) {
@@ -146,8 +132,6 @@ public record MemberEndpoints(List<Member> members) {
     /**
      * One of them.
      *
-     * @param id of the member.
-     * @return the member.
      * @throws ServerException if there is none of that id.
      */
     public Member member(final int id) {
@@ -159,12 +143,7 @@ public record MemberEndpoints(List<Member> members) {
         throw new ServerException("there is no member " + id + " among " + this + "; correct the id, or the members");
     }
 
-    /**
-     * Where a member stands among them.
-     *
-     * @param id of the member.
-     * @return from 0, in the order of their ids; -1 if there is none of that id.
-     */
+    /** Where a member stands among them: from 0, in the order of their ids; -1 if there is none of that id. */
     public int indexOf(final int id) {
         for (int i = 0; i < members.size(); i++) {
             if (members.get(i).id == id) {
@@ -174,20 +153,12 @@ public record MemberEndpoints(List<Member> members) {
         return -1;
     }
 
-    /**
-     * Their numbers.
-     *
-     * @return ascending.
-     */
+    /** Their numbers. */
     public List<Integer> ids() {
         return members.stream().map(Member::id).toList();
     }
 
-    /**
-     * How many there are.
-     *
-     * @return their count.
-     */
+    /** How many there are. */
     public int size() {
         return members.size();
     }
@@ -195,7 +166,6 @@ public record MemberEndpoints(List<Member> members) {
     /**
      * Where a member takes datagrams of chunks: on the port behind its own, unless that belongs to another member on the same host.
      *
-     * @param id of the member.
      * @return port; {@link #NO_DATAGRAMS}.
      */
     public int datagramPort(final int id) {
@@ -220,12 +190,7 @@ public record MemberEndpoints(List<Member> members) {
                         .collect(Collectors.joining(",", "datagram:", ""));
     }
 
-    /**
-     * The others, as one of them sees them.
-     *
-     * @param id of that one.
-     * @return all but that one.
-     */
+    /** The others, as one of them sees them. */
     public MemberEndpoints without(final int id) {
         return new MemberEndpoints(
                 members.stream().filter(member -> member.id != id).toList());
@@ -240,22 +205,14 @@ public record MemberEndpoints(List<Member> members) {
         return members.stream().map(Member::forAeron).collect(Collectors.joining("|"));
     }
 
-    /**
-     * Where clients reach the members, as Aeron's cluster client wants it.
-     *
-     * @return id=host:port of each, with commas between them.
-     */
+    /** Where clients reach the members, as Aeron's cluster client wants it: id=host:port of each, with commas between them. */
     public String ingressEndpoints() {
         return members.stream()
                 .map(member -> member.id + "=" + member.ingress())
                 .collect(Collectors.joining(","));
     }
 
-    /**
-     * Whether nothing between the members leaves this machine.
-     *
-     * @return true if all hosts are loopback addresses, or localhost.
-     */
+    /** Whether nothing between the members leaves this machine: true if all hosts are loopback addresses, or localhost. */
     public boolean areLoopback() {
         return members.stream().allMatch(member -> ResponseChannel.isLoopback(member.host));
     }

@@ -34,7 +34,6 @@ public final class ReplicatedLogContext {
      * Term length of the log's publication; three are mapped. The longest command is an eighth of it.
      *
      * @param value bytes, a power of two.
-     * @return this.
      */
     public ReplicatedLogContext termLength(final int value) {
         requireNotConcluded();
@@ -51,7 +50,6 @@ public final class ReplicatedLogContext {
      * Length of the files in which the archive keeps the log.
      *
      * @param value bytes, a power of two, at least the log's term length and the driver's.
-     * @return this.
      */
     public ReplicatedLogContext segmentBytes(final int value) {
         requireNotConcluded();
@@ -69,7 +67,6 @@ public final class ReplicatedLogContext {
      * {@code snapshots().keep()} of the member says how many of the cluster's snapshots are kept.
      *
      * @param value bytes, 0 or more.
-     * @return this.
      */
     public ReplicatedLogContext keepBytes(final long value) {
         requireNotConcluded();

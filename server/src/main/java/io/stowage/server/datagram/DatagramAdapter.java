@@ -28,14 +28,7 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
     /**
      * An adapter of one door.
      *
-     * @param link           with its socket.
-     * @param authorisation  what roles may send.
-     * @param clusterHigh    high half of the cluster UUID.
-     * @param clusterLow     low half.
-     * @param maxFrameLength longest request, bytes.
-     * @param requests       take what has passed.
-     * @param journal        whether commands can be taken.
-     * @param quiet          answers what does not belong into the log.
+     * @param quiet answers what does not belong into the log.
      */
     public DatagramAdapter(
             final DatagramLink link,
@@ -57,26 +50,17 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
      * Takes what has arrived, as far as there is room.
      *
      * @param limit at most so many frames.
-     * @return how many were taken.
      */
     public int poll(final int limit) {
         return link.pollRequests(this, limit);
     }
 
-    /**
-     * Requests that were answered without a place in the log.
-     *
-     * @return their count since the start.
-     */
+    /** Requests that were answered without a place in the log. */
     public long refusedCount() {
         return refusedCount;
     }
 
-    /**
-     * Datagrams that were dropped, at the socket or here.
-     *
-     * @return their count since the start.
-     */
+    /** Datagrams that were dropped, at the socket or here. */
     public long droppedCount() {
         return droppedCount + link.droppedCount();
     }

@@ -76,12 +76,6 @@ public final class DatagramDoor implements AutoCloseable {
      * Binds the socket, and serves.
      *
      * @param address      to listen on; port 0: any that is free.
-     * @param settings     secrets and time-outs.
-     * @param clusterHigh  high half of the cluster UUID.
-     * @param clusterLow   low half.
-     * @param maxSessions  that may be open.
-     * @param link         with the server's loop.
-     * @param host         behind the door.
      * @param errorHandler told about what is not a client's fault.
      * @return the door, to be closed after the loop.
      * @throws IOException if the address cannot be had.
@@ -102,11 +96,7 @@ public final class DatagramDoor implements AutoCloseable {
         return door;
     }
 
-    /**
-     * Where it listens.
-     *
-     * @return the port that was bound.
-     */
+    /** Where it listens. */
     public int port() {
         return channel.socket().getLocalPort();
     }

@@ -5,18 +5,10 @@ public interface DatagramHost {
     /** Value of {@link #member()}: a server that stands alone. */
     int STANDALONE = -1;
 
-    /**
-     * Which member of a cluster it is.
-     *
-     * @return its number; {@link #STANDALONE}.
-     */
+    /** Which member of a cluster it is: its number; {@link #STANDALONE}. */
     int member();
 
-    /**
-     * Longest command that it takes.
-     *
-     * @return bytes.
-     */
+    /** Longest command that it takes, bytes. */
     int maxCommandLength();
 
     /**
@@ -26,17 +18,9 @@ public interface DatagramHost {
      */
     boolean isServing();
 
-    /**
-     * Gives a number to a session.
-     *
-     * @return one that no session had.
-     */
+    /** Gives a number to a session. */
     long newSessionId();
 
-    /**
-     * Where the log ends.
-     *
-     * @return position, bytes; a moment old.
-     */
+    /** Where the log ends: position, bytes; a moment old. */
     long position();
 }

@@ -83,14 +83,7 @@ public final class DatagramLink {
         requests.controlledRead((kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE);
     }
 
-    /**
-     * By the loop: answers a session, which may be over.
-     *
-     * @param sessionId that asked.
-     * @param frame     holding the answer.
-     * @param offset    of it.
-     * @param length    of it, bytes.
-     */
+    /** By the loop: answers a session, which may be over. */
     public void reply(final long sessionId, final DirectBuffer frame, final int offset, final int length) {
         answer(REPLY, sessionId, frame, offset, length);
     }
@@ -98,10 +91,7 @@ public final class DatagramLink {
     /**
      * By the loop: tells chunks of something.
      *
-     * @param chunk  id; 0: all.
-     * @param frame  holding the event.
-     * @param offset of it.
-     * @param length of it, bytes.
+     * @param chunk id; 0: all.
      */
     public void event(final int chunk, final DirectBuffer frame, final int offset, final int length) {
         answer(EVENT, Integer.toUnsignedLong(chunk), frame, offset, length);

@@ -15,13 +15,7 @@ public final class QuietRequests {
     private final long[] heard;
     private int wordCount;
 
-    /**
-     * Nobody was heard yet.
-     *
-     * @param engine    that knows what is new.
-     * @param replies   to answer with.
-     * @param maxChunks that the engine holds.
-     */
+    /** Nobody was heard yet. */
     public QuietRequests(final Engine engine, final ReplySink replies, final int maxChunks) {
         this.engine = engine;
         this.replies = replies;
@@ -31,10 +25,7 @@ public final class QuietRequests {
     /**
      * Answers a command that does not belong into the log.
      *
-     * @param sessionId that sent it.
-     * @param buffer    holding the frame, which has passed the screen.
-     * @param offset    of the frame.
-     * @param length    of the frame, bytes.
+     * @param buffer holding the frame, which has passed the screen.
      * @return false where it does belong there; nothing was done then.
      */
     public boolean answers(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
@@ -48,20 +39,12 @@ public final class QuietRequests {
         return true;
     }
 
-    /**
-     * Who was heard and is not told yet.
-     *
-     * @return a bit for each row of a chunk, from the lowest; {@link #wordCount()} of them.
-     */
+    /** Who was heard and is not told yet: a bit for each row of a chunk, from the lowest; {@link #wordCount()} of them. */
     public long[] heard() {
         return heard;
     }
 
-    /**
-     * How many words there are.
-     *
-     * @return 0: nobody was heard.
-     */
+    /** How many words there are: 0: nobody was heard. */
     public int wordCount() {
         return wordCount;
     }

@@ -45,16 +45,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     /**
      * An adapter of one subscription.
      *
-     * @param origin         of its frames.
-     * @param sessions       takes the messages about sessions.
-     * @param supervisor     sends refusals.
-     * @param authorisation  what roles may send.
-     * @param clusterHigh    high half of the cluster UUID.
-     * @param clusterLow     low half.
-     * @param maxFrameLength longest request, bytes.
-     * @param batch          that requests go into.
-     * @param journal        whether commands can be taken.
-     * @param quiet          answers what does not belong into the log.
+     * @param quiet answers what does not belong into the log.
      */
     public RequestAdapter(
             final Origin origin,
@@ -80,40 +71,26 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     /**
      * Takes what has arrived, as far as the batch has room.
      *
-     * @param subscription  to be polled.
      * @param fragmentLimit at most so many fragments.
      * @param now           time of the loop, nanoseconds.
-     * @return how many fragments were taken.
      */
     public int poll(final Subscription subscription, final int fragmentLimit, final long now) {
         nowNs = now;
         return subscription.controlledPoll(pieces, fragmentLimit);
     }
 
-    /**
-     * Forgets an image that is gone. May be called from Aeron's handlers.
-     *
-     * @param image that is gone.
-     */
+    /** Forgets an image that is gone. May be called from Aeron's handlers. */
     public void onImageLost(final Image image) {
         assembler.freeSessionBuffer(image.sessionId());
         supervisor.onImageLost(origin, image.sessionId());
     }
 
-    /**
-     * Frames that nobody could be answered for.
-     *
-     * @return their count since the start.
-     */
+    /** Frames that nobody could be answered for. */
     public long droppedCount() {
         return droppedCount;
     }
 
-    /**
-     * Requests that were answered without a place in the log.
-     *
-     * @return their count since the start.
-     */
+    /** Requests that were answered without a place in the log. */
     public long refusedCount() {
         return refusedCount;
     }

@@ -45,20 +45,10 @@ public final class RequestBatch implements RequestSink {
          * A command.
          *
          * @param sessionId that sent it; 0 for the host.
-         * @param buffer    holding its frame.
-         * @param offset    of the frame.
-         * @param length    of the frame, bytes.
          */
         void onCommand(long sessionId, DirectBuffer buffer, int offset, int length);
 
-        /**
-         * A query.
-         *
-         * @param sessionId that sent it.
-         * @param buffer    holding its frame.
-         * @param offset    of the frame.
-         * @param length    of the frame, bytes.
-         */
+        /** A query. */
         void onQuery(long sessionId, DirectBuffer buffer, int offset, int length);
     }
 
@@ -75,9 +65,7 @@ public final class RequestBatch implements RequestSink {
      * An empty batch.
      *
      * @param appender    of the journal that commands go into.
-     * @param clock       for the time of the log.
      * @param timestampMs of the log so far, ms since 1970.
-     * @param maxRequests that clients may put into it.
      */
     public RequestBatch(
             final JournalAppender appender, final EpochClock clock, final long timestampMs, final int maxRequests) {
@@ -108,12 +96,7 @@ public final class RequestBatch implements RequestSink {
                 && queriesEnd + queryLength(length) <= queries.capacity();
     }
 
-    /**
-     * Whether a command of the host fits, which is not bound by their number.
-     *
-     * @param length of its frame, bytes.
-     * @return false if it has to wait for the next batch.
-     */
+    /** Whether a command of the host fits, which is not bound by their number: false if it has to wait for the next batch. */
     public boolean hasSpace(final int length) {
         return appender.fits(length);
     }
@@ -139,38 +122,22 @@ public final class RequestBatch implements RequestSink {
         queryCount++;
     }
 
-    /**
-     * How many requests there are.
-     *
-     * @return their count.
-     */
+    /** How many requests there are. */
     public int requestCount() {
         return commandCount + queryCount;
     }
 
-    /**
-     * How many of them go into the log.
-     *
-     * @return their count.
-     */
+    /** How many of them go into the log. */
     public int commandCount() {
         return commandCount;
     }
 
-    /**
-     * Time of the log, which the commands in this batch have.
-     *
-     * @return ms since 1970.
-     */
+    /** Time of the log, which the commands in this batch have: ms since 1970. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /**
-     * Hands out all requests, in the order of their arrival.
-     *
-     * @param handler to take them.
-     */
+    /** Hands out all requests, in the order of their arrival. */
     public void forEach(final Handler handler) {
         final DirectBuffer commands = appender.batchBuffer();
         final int end = commandsEnd();

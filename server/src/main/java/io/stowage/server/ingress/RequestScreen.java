@@ -55,14 +55,7 @@ public final class RequestScreen {
     private long expected;
     private long found;
 
-    /**
-     * A screen of one host.
-     *
-     * @param authorisation  what roles may send.
-     * @param clusterHigh    high half of the cluster UUID.
-     * @param clusterLow     low half.
-     * @param maxFrameLength longest request, bytes.
-     */
+    /** A screen of one host. */
     public RequestScreen(
             final Authorisation authorisation,
             final long clusterHigh,
@@ -80,15 +73,7 @@ public final class RequestScreen {
         return this;
     }
 
-    /**
-     * Looks at a frame.
-     *
-     * @param speaker whose session it came on.
-     * @param buffer  holding the frame.
-     * @param offset  of the frame.
-     * @param length  of the frame, bytes.
-     * @return what is to be done with it.
-     */
+    /** Looks at a frame: what is to be done with it. */
     public Verdict check(final Speaker speaker, final DirectBuffer buffer, final int offset, final int length) {
         if (length < ANSWERABLE_LENGTH) {
             return Verdict.DROP;
@@ -116,47 +101,27 @@ public final class RequestScreen {
         return checkSender(speaker, templateId, buffer, offset);
     }
 
-    /**
-     * To be returned with a refusal.
-     *
-     * @return number of the last frame that was not dropped.
-     */
+    /** To be returned with a refusal: number of the last frame that was not dropped. */
     public long correlationId() {
         return correlationId;
     }
 
-    /**
-     * Why the last frame was refused.
-     *
-     * @return its result code.
-     */
+    /** Why the last frame was refused: its result code. */
     public ResultCode result() {
         return result;
     }
 
-    /**
-     * What stands behind the result.
-     *
-     * @return reason.
-     */
+    /** What stands behind the result. */
     public Reason reason() {
         return reason;
     }
 
-    /**
-     * Figure of the reason.
-     *
-     * @return what was expected.
-     */
+    /** Figure of the reason. */
     public long expected() {
         return expected;
     }
 
-    /**
-     * Figure of the reason.
-     *
-     * @return what was found.
-     */
+    /** Figure of the reason. */
     public long found() {
         return found;
     }

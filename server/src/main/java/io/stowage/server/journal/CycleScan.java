@@ -5,7 +5,6 @@ import java.nio.ByteOrder;
 /**
  * What is in one cycle file.
  *
- * @param file          the file.
  * @param batches       good ones from the start of the file on.
  * @param startPosition of the first batch; 0 if there is none.
  * @param endPosition   after the last good batch; 0 if there is none.

@@ -9,7 +9,6 @@ import java.nio.file.Path;
  *
  * @param path             of the file.
  * @param bytes            length of the file.
- * @param batches          in it.
  * @param entries          in all batches.
  * @param logBytes         of all entries.
  * @param firstPosition    where the first batch starts; 0 if there is none.

@@ -81,12 +81,8 @@ final class CycleWriter implements AutoCloseable {
     /**
      * A writer without a file yet.
      *
-     * @param runDirectory for the files.
-     * @param firstCycle   number of the first one.
-     * @param blockBytes   mapped at a time.
      * @param canAllocate  whether the file system can allot blocks.
      * @param advice       for the pages; null where each batch is forced: then they come with what is written.
-     * @param force        makes it durable.
      * @param errorHandler takes what does not end the journal.
      */
     CycleWriter(

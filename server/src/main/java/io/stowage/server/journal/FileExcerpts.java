@@ -35,12 +35,7 @@ final class FileExcerpts {
         zeroedEnd = 0;
     }
 
-    /**
-     * Writes what remains in the buffer as the bytes of an excerpt.
-     *
-     * @param channel of the file.
-     * @param offset  of the excerpt in the file.
-     */
+    /** Writes what remains in the buffer as the bytes of an excerpt. */
     void write(final FileChannel channel, final long offset, final ByteBuffer content) throws IOException {
         long next = offset + ExcerptCursor.WORD_LENGTH;
         while (content.hasRemaining()) {
@@ -51,9 +46,6 @@ final class FileExcerpts {
     /**
      * Fills blocks behind an excerpt that is to be forced with zeros, where there are none.
      *
-     * @param channel     of the file.
-     * @param offset      of the excerpt in the file.
-     * @param length      of the excerpt.
      * @param allottedEnd offset up to which the file has blocks of the disk.
      */
     void zeroAhead(final FileChannel channel, final long offset, final int length, final long allottedEnd)

@@ -47,7 +47,6 @@ public final class Journal implements AutoCloseable {
      * stands in {@link #recovery()}, and is for the host to log.
      *
      * @param context of the journal; concluded here.
-     * @return the journal.
      * @throws JournalDamagedException if the middle of the journal is damaged.
      * @throws JournalException        if the directory is in use, cannot be written, or belongs to a newer release.
      */
@@ -72,20 +71,14 @@ public final class Journal implements AutoCloseable {
     /**
      * Puts the journal of a directory out of the way, under another name in the same directory, where nobody looks for it.
      *
-     * @param lock     on the directory, in which no journal is open.
-     * @param position that becomes part of the name.
-     * @return where it lies now.
+     * @param lock on the directory, in which no journal is open.
      * @throws JournalException if it cannot be moved.
      */
     public static Path setAside(final JournalDirectoryLock lock, final long position) {
         return JournalFiles.setAside(lock.directory(), position);
     }
 
-    /**
-     * What the opening found.
-     *
-     * @return where the log goes on, and what was cut off.
-     */
+    /** What the opening found: where the log goes on, and what was cut off. */
     public RecoveryReport recovery() {
         return recovery;
     }
@@ -236,11 +229,7 @@ public final class Journal implements AutoCloseable {
         /** With the defaults, and no directory yet. */
         public Context() {}
 
-        /**
-         * The same settings again, for a journal that is opened a second time.
-         *
-         * @return a context that is not concluded.
-         */
+        /** The same settings again, for a journal that is opened a second time. */
         public Context copy() {
             final Context copied = new Context();
             copied.directory = directory;
@@ -261,7 +250,6 @@ public final class Journal implements AutoCloseable {
         /**
          * Checks the settings; they may not be changed afterwards.
          *
-         * @return this.
          * @throws IllegalArgumentException if settings do not fit together, naming them.
          */
         public Context conclude() {
@@ -291,22 +279,13 @@ public final class Journal implements AutoCloseable {
             return this;
         }
 
-        /**
-         * Directory of the server, in which the journal has its own; created if it is not there.
-         *
-         * @param path of the directory.
-         * @return this.
-         */
+        /** Directory of the server, in which the journal has its own; created if it is not there. */
         public Context directory(final Path path) {
             this.directory = path;
             return this;
         }
 
-        /**
-         * Directory of the server.
-         *
-         * @return path of the directory.
-         */
+        /** Directory of the server. */
         public Path directory() {
             return Objects.requireNonNull(directory, "directory is not set: say where the journal shall lie");
         }
@@ -316,27 +295,19 @@ public final class Journal implements AutoCloseable {
          * that has entries keeps its own beginning.
          *
          * @param position of the last entry that the journal will not have; 0 by default.
-         * @return this.
          */
         public Context firstPosition(final long position) {
             this.firstPosition = position;
             return this;
         }
 
-        /**
-         * Where the log begins, if the directory has none yet.
-         *
-         * @return position.
-         */
+        /** Where the log begins, if the directory has none yet: position. */
         public long firstPosition() {
             return firstPosition;
         }
 
         /**
          * The lock on the directory, where the caller has taken it already. It stays the caller's when the journal is closed.
-         *
-         * @param held lock on this very directory.
-         * @return this.
          */
         public Context lock(final JournalDirectoryLock held) {
             this.lock = held;
@@ -348,42 +319,24 @@ public final class Journal implements AutoCloseable {
             return lock;
         }
 
-        /**
-         * What a committed batch survives.
-         *
-         * @param level to write with.
-         * @return this.
-         */
+        /** What a committed batch survives. */
         public Context syncLevel(final SyncLevel level) {
             this.syncLevel = level;
             return this;
         }
 
-        /**
-         * What a committed batch survives.
-         *
-         * @return the level.
-         */
+        /** What a committed batch survives. */
         public SyncLevel syncLevel() {
             return syncLevel;
         }
 
-        /**
-         * Log bytes after which the next batch begins another cycle file.
-         *
-         * @param bytes of log, batch headers not counted.
-         * @return this.
-         */
+        /** Log bytes after which the next batch begins another cycle file. */
         public Context cycleBytes(final long bytes) {
             this.cycleBytes = bytes;
             return this;
         }
 
-        /**
-         * Log bytes of a cycle file.
-         *
-         * @return in bytes.
-         */
+        /** Log bytes of a cycle file, in bytes. */
         public long cycleBytes() {
             return cycleBytes;
         }
@@ -392,18 +345,13 @@ public final class Journal implements AutoCloseable {
          * How much of a cycle file is mapped at a time; files grow by it, sparsely.
          *
          * @param bytes a power of two, more than four times the largest batch.
-         * @return this.
          */
         public Context blockBytes(final long bytes) {
             this.blockBytes = bytes;
             return this;
         }
 
-        /**
-         * How much of a cycle file is mapped at a time.
-         *
-         * @return in bytes.
-         */
+        /** How much of a cycle file is mapped at a time, in bytes. */
         public long blockBytes() {
             return blockBytes;
         }
@@ -412,58 +360,35 @@ public final class Journal implements AutoCloseable {
          * Bound of a batch, its header included.
          *
          * @param bytes at least 4096.
-         * @return this.
          */
         public Context maxBatchBytes(final int bytes) {
             this.maxBatchBytes = bytes;
             return this;
         }
 
-        /**
-         * Bound of a batch.
-         *
-         * @return in bytes.
-         */
+        /** Bound of a batch, in bytes. */
         public int maxBatchBytes() {
             return maxBatchBytes;
         }
 
-        /**
-         * How far ahead of the writer blocks are allotted (fallocate), in steps of half of it; 0 for not at all.
-         *
-         * @param bytes ahead.
-         * @return this.
-         */
+        /** How far ahead of the writer blocks are allotted (fallocate), in steps of half of it; 0 for not at all. */
         public Context reserveBytes(final long bytes) {
             this.reserveBytes = bytes;
             return this;
         }
 
-        /**
-         * How far ahead of the writer blocks are allotted.
-         *
-         * @return in bytes.
-         */
+        /** How far ahead of the writer blocks are allotted, in bytes. */
         public long reserveBytes() {
             return reserveBytes;
         }
 
-        /**
-         * Free space of the file system below which {@link JournalAppender#hasSpace()} says no.
-         *
-         * @param bytes free.
-         * @return this.
-         */
+        /** Free space of the file system below which {@link JournalAppender#hasSpace()} says no. */
         public Context minFreeBytes(final long bytes) {
             this.minFreeBytes = bytes;
             return this;
         }
 
-        /**
-         * Free space that must be left.
-         *
-         * @return in bytes.
-         */
+        /** Free space that must be left, in bytes. */
         public long minFreeBytes() {
             return minFreeBytes;
         }
@@ -472,38 +397,24 @@ public final class Journal implements AutoCloseable {
          * Clock for the start time in the mark file.
          *
          * @param clock in ms since 1970.
-         * @return this.
          */
         public Context epochClock(final EpochClock clock) {
             this.epochClock = clock;
             return this;
         }
 
-        /**
-         * Clock for the start time in the mark file.
-         *
-         * @return the clock.
-         */
+        /** Clock for the start time in the mark file. */
         public EpochClock epochClock() {
             return epochClock;
         }
 
-        /**
-         * Takes what does not stop the journal; what does is thrown.
-         *
-         * @param handler for errors.
-         * @return this.
-         */
+        /** Takes what does not stop the journal; what does is thrown. */
         public Context errorHandler(final ErrorHandler handler) {
             this.errorHandler = handler;
             return this;
         }
 
-        /**
-         * Takes what does not stop the journal.
-         *
-         * @return the handler.
-         */
+        /** Takes what does not stop the journal. */
         public ErrorHandler errorHandler() {
             return errorHandler;
         }

@@ -77,11 +77,8 @@ public final class JournalAppender implements AutoCloseable {
     /**
      * Adds an entry to the open batch.
      *
-     * @param sessionId who sent the command.
-     * @param flags     the caller's own, given back as they are.
-     * @param buffer    that holds the command.
-     * @param offset    of the command in the buffer.
-     * @param length    of the command in bytes, 0 or more.
+     * @param flags  the caller's own, given back as they are.
+     * @param length of the command in bytes, 0 or more.
      * @return the position of the entry, or {@link #BATCH_FULL}.
      * @throws IllegalArgumentException if the command is longer than {@link #maxEntryLength()}.
      */
@@ -100,7 +97,6 @@ public final class JournalAppender implements AutoCloseable {
     /**
      * Whether an entry fits into the open batch, or, if none is open, into an empty one.
      *
-     * @param length of the command, bytes.
      * @return false if the batch has to be committed first, or the command is longer than {@link #maxEntryLength()}.
      */
     public boolean fits(final int length) {
@@ -117,11 +113,7 @@ public final class JournalAppender implements AutoCloseable {
         return batch.buffer();
     }
 
-    /**
-     * How long that batch is.
-     *
-     * @return bytes, header included.
-     */
+    /** How long that batch is: bytes, header included. */
     public int batchLength() {
         return batch.length();
     }
@@ -172,20 +164,12 @@ public final class JournalAppender implements AutoCloseable {
         isBatchOpen = false;
     }
 
-    /**
-     * Where the log ends.
-     *
-     * @return the position of the last committed entry; 0 if there is none.
-     */
+    /** Where the log ends: the position of the last committed entry; 0 if there is none. */
     public long position() {
         return position;
     }
 
-    /**
-     * What one entry may hold.
-     *
-     * @return longest command in bytes.
-     */
+    /** What one entry may hold: longest command in bytes. */
     public int maxEntryLength() {
         return batch.maxEntryLength();
     }
@@ -223,11 +207,7 @@ public final class JournalAppender implements AutoCloseable {
         return hasSpace();
     }
 
-    /**
-     * Free space of the file system that the journal lies on, as the last {@link #checkSpace()} found it.
-     *
-     * @return in bytes.
-     */
+    /** Free space of the file system that the journal lies on, as the last {@link #checkSpace()} found it, in bytes. */
     public long freeBytes() {
         return space.freeBytes();
     }

@@ -18,29 +18,17 @@ public final class JournalDamagedException extends JournalException {
         this.reason = reason;
     }
 
-    /**
-     * Up to where the journal is intact.
-     *
-     * @return the position after the last good entry before the damage.
-     */
+    /** Up to where the journal is intact: the position after the last good entry before the damage. */
     public long position() {
         return position;
     }
 
-    /**
-     * Where the damage lies.
-     *
-     * @return the cycle file.
-     */
+    /** Where the damage lies. */
     public Path file() {
         return file;
     }
 
-    /**
-     * What is damaged.
-     *
-     * @return the message without position, file and advice.
-     */
+    /** What is damaged: the message without position, file and advice. */
     public String reason() {
         return reason;
     }

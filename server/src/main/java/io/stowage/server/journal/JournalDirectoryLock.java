@@ -51,11 +51,9 @@ public final class JournalDirectoryLock implements AutoCloseable {
     /**
      * Takes a directory, which is created if it is not there.
      *
-     * @param directory to take.
-     * @param clock     for the time that others are shown.
+     * @param clock for the time that others are shown.
      * @return the lock, to be closed by its owner.
-     * @throws JournalException if another process (or another part of this one) owns it, if it cannot be written, or if a newer
-     *                          release wrote it.
+     * @throws JournalException if another process (or another part of this one) owns it, if it cannot be written, or if a newer release wrote it.
      */
     public static JournalDirectoryLock acquire(final Path directory, final EpochClock clock) {
         final Path key;
@@ -117,11 +115,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /**
-     * The directory that is owned.
-     *
-     * @return path of the directory.
-     */
+    /** The directory that is owned. */
     public Path directory() {
         return directory;
     }
@@ -149,11 +143,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /**
-     * What stands in the mark file.
-     *
-     * @return the mark as this owner wrote it.
-     */
+    /** What stands in the mark file: the mark as this owner wrote it. */
     public MarkFile mark() {
         return mark;
     }
@@ -173,8 +163,6 @@ public final class JournalDirectoryLock implements AutoCloseable {
     /**
      * Writes the cluster that the directory belongs to, once it is known.
      *
-     * @param high upper half of the UUID.
-     * @param low  lower half.
      * @throws JournalException if the mark cannot be written.
      */
     public void cluster(final long high, final long low) {

@@ -15,8 +15,7 @@ public final class JournalDurability {
      * Forces all that was written behind a position, with the directories that name it. What is written meanwhile may or may
      * not be covered.
      *
-     * @param directory of the server.
-     * @param position  up to which the journal is on the disk already.
+     * @param position up to which the journal is on the disk already.
      * @throws JournalFailedException if it cannot be forced: final, for a second attempt may succeed without having written anything.
      * @throws JournalException       if it cannot be opened.
      */

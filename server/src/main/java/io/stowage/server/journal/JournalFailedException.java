@@ -9,12 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class JournalFailedException extends JournalException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Says what failed.
-     *
-     * @param message with what to do.
-     * @param cause   of it, if something else is.
-     */
+    /** Says what failed. */
     public JournalFailedException(final String message, final @Nullable Throwable cause) {
         super(message, cause);
     }

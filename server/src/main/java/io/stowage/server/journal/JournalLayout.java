@@ -88,12 +88,7 @@ public final class JournalLayout {
 
     private JournalLayout() {}
 
-    /**
-     * How far an entry moves the position.
-     *
-     * @param length of the command in bytes, unpadded.
-     * @return header and padded command in bytes.
-     */
+    /** How far an entry moves the position: header and padded command in bytes. */
     public static int entryLength(final int length) {
         return ENTRY_HEADER_LENGTH + BitUtil.align(length, ALIGNMENT);
     }

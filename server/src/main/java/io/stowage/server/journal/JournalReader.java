@@ -40,7 +40,6 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Opens a journal for reading.
      *
-     * @param directory    of the server.
      * @param fromPosition of the last entry that is known already; 0 for all. Must be the position of an entry.
      * @return a reader, to be closed by the caller.
      * @throws JournalException if the journal is of a newer format, or cannot be read.
@@ -53,7 +52,6 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Opens a journal for reading from its oldest entry on: the first of the log, until old files were removed.
      *
-     * @param directory of the server.
      * @return a reader, to be closed by the caller.
      * @throws JournalException if the journal is of a newer format, or cannot be read.
      */
@@ -66,7 +64,6 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Delivers the entries of the next batch.
      *
-     * @param handler for the entries.
      * @return how many there were; 0 at the end of the journal, for now.
      * @throws JournalDamagedException if the journal is damaged here and goes on behind.
      * @throws JournalException        if the start position is not in the journal, or the files cannot be read.
@@ -100,11 +97,7 @@ public final class JournalReader implements AutoCloseable {
         return position;
     }
 
-    /**
-     * Time of the last batch that was delivered.
-     *
-     * @return in ms since 1970; 0 before the first one.
-     */
+    /** Time of the last batch that was delivered: in ms since 1970; 0 before the first one. */
     public long timestampMs() {
         return timestampMs;
     }

@@ -37,7 +37,6 @@ final class JournalRecovery {
      *
      * @param directory     of the journal, which the caller owns.
      * @param firstPosition where the log begins if there is none yet.
-     * @return where the log goes on.
      * @throws JournalDamagedException if a valid batch follows something that is not one, or a cycle file is missing.
      * @throws JournalException        if the files cannot be read or written.
      */

@@ -16,11 +16,9 @@ public final class JournalRetention {
      * Removes the files that lie before a position and beyond the log that is to be kept, the oldest first. Age is told by the
      * log's own clock, from its newest entry back, so that a server that stood still for a week removes nothing for it.
      *
-     * @param directory of the server.
      * @param covered   position before which no snapshot that is kept needs the journal; 0: nothing is removed.
      * @param keepBytes of log that stay in any case.
      * @param keepMs    of log that stay in any case, milliseconds.
-     * @return files that were removed.
      * @throws JournalException if one cannot be removed.
      */
     public static int remove(final Path directory, final long covered, final long keepBytes, final long keepMs) {

@@ -18,7 +18,6 @@ public record JournalStat(List<CycleStat> files) {
     /**
      * Walks over a journal, which may be live.
      *
-     * @param directory of the server.
      * @return what it holds, as far as the headers of each cycle are good.
      * @throws JournalException if the files cannot be read, or are of a newer format.
      */
@@ -31,7 +30,6 @@ public record JournalStat(List<CycleStat> files) {
     /**
      * Where the journal begins. Looks no further than at the first file that holds something.
      *
-     * @param directory of the server.
      * @return position before its first entry; 0 where it has none.
      * @throws JournalException if the journal is of a newer format, or cannot be read.
      */
@@ -45,74 +43,42 @@ public record JournalStat(List<CycleStat> files) {
                 .orElse(0);
     }
 
-    /**
-     * Length of all files.
-     *
-     * @return bytes.
-     */
+    /** Length of all files, bytes. */
     public long fileBytes() {
         return sum(CycleStat::bytes);
     }
 
-    /**
-     * Length of all entries.
-     *
-     * @return bytes of log.
-     */
+    /** Length of all entries: bytes of log. */
     public long logBytes() {
         return sum(CycleStat::logBytes);
     }
 
-    /**
-     * Batches in all files.
-     *
-     * @return how many.
-     */
+    /** Batches in all files. */
     public long batches() {
         return sum(CycleStat::batches);
     }
 
-    /**
-     * Entries in all batches.
-     *
-     * @return how many.
-     */
+    /** Entries in all batches. */
     public long entries() {
         return sum(CycleStat::entries);
     }
 
-    /**
-     * Where the oldest batch starts.
-     *
-     * @return position; 0 if there is none.
-     */
+    /** Where the oldest batch starts: position; 0 if there is none. */
     public long firstPosition() {
         return used().isEmpty() ? 0 : used().getFirst().firstPosition();
     }
 
-    /**
-     * Where the newest entry ends.
-     *
-     * @return position; 0 if there is none.
-     */
+    /** Where the newest entry ends: position; 0 if there is none. */
     public long lastPosition() {
         return used().isEmpty() ? 0 : used().getLast().lastPosition();
     }
 
-    /**
-     * Time of the oldest batch.
-     *
-     * @return in ms since 1970; 0 if there is none.
-     */
+    /** Time of the oldest batch: in ms since 1970; 0 if there is none. */
     public long firstTimestampMs() {
         return used().isEmpty() ? 0 : used().getFirst().firstTimestampMs();
     }
 
-    /**
-     * Time of the newest batch.
-     *
-     * @return in ms since 1970; 0 if there is none.
-     */
+    /** Time of the newest batch: in ms since 1970; 0 if there is none. */
     public long lastTimestampMs() {
         return used().isEmpty() ? 0 : used().getLast().lastTimestampMs();
     }

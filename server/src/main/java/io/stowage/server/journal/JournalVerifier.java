@@ -15,11 +15,9 @@ public final class JournalVerifier {
      * The outcome.
      *
      * @param batches       that are intact, from the start on.
-     * @param entries       in them.
      * @param firstPosition where the journal begins; above 0 once old cycles were removed.
      * @param lastPosition  after the last intact entry.
-     * @param tornBytes     of a torn tail that the next start will cut off; not damage. On a live directory it may be the batch
-     *                      that is being written.
+     * @param tornBytes     of a torn tail that the next start will cut off; not damage. On a live directory it may be the batch that is being written.
      * @param damage        one line on the first damage; null if there is none.
      */
     public record Result(
@@ -29,11 +27,7 @@ public final class JournalVerifier {
             long lastPosition,
             long tornBytes,
             @Nullable String damage) {
-        /**
-         * Whether the journal is intact, a torn tail aside.
-         *
-         * @return true if there is no damage.
-         */
+        /** Whether the journal is intact, a torn tail aside: true if there is no damage. */
         public boolean ok() {
             return damage == null;
         }
@@ -42,7 +36,6 @@ public final class JournalVerifier {
     /**
      * Verifies a journal, which may be live.
      *
-     * @param directory of the server.
      * @return the outcome; damage is an outcome, not an exception.
      * @throws JournalException if the files cannot be read, or are of a newer format.
      */
@@ -53,8 +46,6 @@ public final class JournalVerifier {
     /**
      * Verifies a journal, which may be live, and delivers its entries on the way.
      *
-     * @param directory of the server.
-     * @param handler   for the entries that are intact.
      * @return the outcome; damage is an outcome, not an exception.
      * @throws JournalException if the files cannot be read, or are of a newer format.
      */

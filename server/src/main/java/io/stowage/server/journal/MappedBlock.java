@@ -22,11 +22,7 @@ final class MappedBlock {
     private final long end;
     private boolean isPrefetched;
 
-    /**
-     * A block that somebody holds as long as it is written to.
-     *
-     * @param mapping as Chronicle made it.
-     */
+    /** A block that somebody holds as long as it is written to. */
     MappedBlock(final BytesStore<?, ?> mapping) {
         this.mapping = mapping;
         this.start = mapping.start();

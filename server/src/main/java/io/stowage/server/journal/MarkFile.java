@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
  * @param pid            of the owner, or of the last one.
  * @param startTimeMs    when the owner took the directory, in ms since 1970.
  * @param clusterHigh    upper half of the cluster's UUID, 0 until it is known.
- * @param clusterLow     lower half.
  * @param closedPosition of the log when it was last closed in order; {@link #NOT_CLOSED} while it is open or after a crash.
  */
 public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, long clusterLow, long closedPosition) {
@@ -72,7 +71,6 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
     /**
      * Reads the mark of a directory.
      *
-     * @param directory of the journal.
      * @return the mark, or null if there is none (or only one that was torn while it was first written).
      * @throws JournalException if it is not a mark of this program, names a level that this one does not know, or cannot be read.
      */

@@ -18,8 +18,6 @@ final class TailSearch {
     /**
      * Searches.
      *
-     * @param cycle    to search in.
-     * @param cursor   that stands where the walk ended.
      * @param goodEnd  offset after the last good batch; between there and the cursor lies what passes for Chronicle's own.
      * @param resumeAt offset, not before the cursor, from which on a batch would be one that follows.
      */

@@ -23,7 +23,6 @@ public final class JournalReplay {
     /**
      * What was applied.
      *
-     * @param entries     applied.
      * @param position    of the last of them, bytes; where the engine stood if there was none.
      * @param timestampMs of the last of them, milliseconds since 1970; 0 if there was none.
      */
@@ -32,9 +31,6 @@ public final class JournalReplay {
     /**
      * Applies the whole journal.
      *
-     * @param directory of the server.
-     * @param engine    fresh, or restored from a snapshot.
-     * @return what was applied.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */
     public static Result run(final Path directory, final Engine engine) {
@@ -44,11 +40,7 @@ public final class JournalReplay {
     /**
      * Applies the journal up to a position.
      *
-     * @param directory    of the server.
-     * @param engine       fresh, or restored from a snapshot.
      * @param stopPosition entries beyond it are left out; {@link #TO_THE_END} for all.
-     * @param progress     told now and then.
-     * @return what was applied.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */
     public static Result run(
@@ -61,11 +53,7 @@ public final class JournalReplay {
     /**
      * Applies what a reader delivers, up to a position.
      *
-     * @param reader       that stands at the engine's position.
-     * @param engine       fresh, or restored from a snapshot.
      * @param stopPosition entries beyond it are left out; {@link #TO_THE_END} for all.
-     * @param progress     told now and then.
-     * @return what was applied.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */
     public static Result run(

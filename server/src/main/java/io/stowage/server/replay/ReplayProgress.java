@@ -9,7 +9,6 @@ public interface ReplayProgress {
     /**
      * The replay goes on from here.
      *
-     * @param entries     applied so far.
      * @param position    of the last of them, bytes.
      * @param timestampMs of the last of them, milliseconds since 1970.
      */

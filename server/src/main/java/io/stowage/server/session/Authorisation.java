@@ -104,31 +104,19 @@ public final class Authorisation {
     /**
      * Whether any role may send it at all.
      *
-     * @param templateId of the message.
      * @return false for what no client sends: replies, events, entries of the host, and what does not exist.
      */
     public boolean isKnown(final int templateId) {
         return templateId >= 0 && templateId < TEMPLATES && known[templateId];
     }
 
-    /**
-     * Whether a role may send it.
-     *
-     * @param role       of the session.
-     * @param templateId of the message.
-     * @return whether it is in the table.
-     */
+    /** Whether a role may send it. */
     public boolean maySend(final Role role, final int templateId) {
         final boolean[] templates = allowed.get(role);
         return templates != null && templateId >= 0 && templateId < TEMPLATES && templates[templateId];
     }
 
-    /**
-     * Whether it is about the members of a cluster, and there are none.
-     *
-     * @param templateId of the message.
-     * @return true for a server that stands alone.
-     */
+    /** Whether it is about the members of a cluster, and there are none: true for a server that stands alone. */
     public boolean lacksMembers(final int templateId) {
         if (!hasMembers) {
             for (final int about : ABOUT_MEMBERS) {
@@ -143,8 +131,7 @@ public final class Authorisation {
     /**
      * Whether a session may speak in the name of another role.
      *
-     * @param session role with which it connected.
-     * @param named   role in the header of a command.
+     * @param named role in the header of a command.
      * @return true for its own role, and for the operator where it may act for others.
      */
     public boolean maySpeakAs(final Role session, final Role named) {

@@ -18,14 +18,7 @@ public final class ConnectFrame {
     /** Of no frame yet. */
     public ConnectFrame() {}
 
-    /**
-     * Looks at a frame.
-     *
-     * @param buffer holding it.
-     * @param offset of the frame.
-     * @param length of the frame, bytes.
-     * @return false where it is none, or malformed.
-     */
+    /** Looks at a frame: false where it is none, or malformed. */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return false;
@@ -47,74 +40,42 @@ public final class ConnectFrame {
         return true;
     }
 
-    /**
-     * High half of the cluster UUID.
-     *
-     * @return that of the cluster that is wanted; 0 with the low half where the client asks for it.
-     */
+    /** High half of the cluster UUID: that of the cluster that is wanted; 0 with the low half where the client asks for it. */
     public long clusterHigh() {
         return command().clusterHigh();
     }
 
-    /**
-     * Low half of the cluster UUID.
-     *
-     * @return as the high half.
-     */
+    /** Low half of the cluster UUID. */
     public long clusterLow() {
         return command().clusterLow();
     }
 
-    /**
-     * To be returned with the answer.
-     *
-     * @return the client's number.
-     */
+    /** To be returned with the answer. */
     public long correlationId() {
         return command().correlationId();
     }
 
-    /**
-     * Of the sender.
-     *
-     * @return incarnation.
-     */
+    /** Of the sender. */
     public long incarnation() {
         return command().incarnation();
     }
 
-    /**
-     * In whose name the client speaks.
-     *
-     * @return id of the extent manager or chunk; 0 for the others.
-     */
+    /** In whose name the client speaks: id of the extent manager or chunk; 0 for the others. */
     public int sender() {
         return (int) command().sender();
     }
 
-    /**
-     * The role that is claimed.
-     *
-     * @return role; NULL_VAL or SBE_UNKNOWN where there is no such role.
-     */
+    /** The role that is claimed: role; NULL_VAL or SBE_UNKNOWN where there is no such role. */
     public Role role() {
         return command().role();
     }
 
-    /**
-     * Of the client.
-     *
-     * @return major &lt;&lt; 16 | minor &lt;&lt; 8 | patch.
-     */
+    /** Of the client: major &lt;&lt; 16 | minor &lt;&lt; 8 | patch. */
     public int protocolVersion() {
         return (int) connect.protocolVersion();
     }
 
-    /**
-     * Stream on which the client wants to be answered.
-     *
-     * @return stream id.
-     */
+    /** Stream on which the client wants to be answered. */
     public int responseStreamId() {
         return connect.responseStreamId();
     }

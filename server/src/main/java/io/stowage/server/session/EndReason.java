@@ -45,29 +45,17 @@ public enum EndReason {
         this.detail = detail;
     }
 
-    /**
-     * The code that the client is sent.
-     *
-     * @return its result.
-     */
+    /** The code that the client is sent. */
     public ResultCode result() {
         return result;
     }
 
-    /**
-     * The reason that the client is sent.
-     *
-     * @return what stands behind the result.
-     */
+    /** The reason that the client is sent. */
     public Reason reason() {
         return reason;
     }
 
-    /**
-     * For people.
-     *
-     * @return one line.
-     */
+    /** For people. */
     public String detail() {
         return detail;
     }

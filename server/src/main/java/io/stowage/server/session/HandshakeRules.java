@@ -14,13 +14,8 @@ public final class HandshakeRules {
     /**
      * Judges a request.
      *
-     * @param clusterHigh     high half of the UUID of the host's cluster.
-     * @param clusterLow      low half.
-     * @param namedHigh       high half of the UUID in the request; 0 with the low half: whatever it is.
-     * @param namedLow        low half.
-     * @param protocolVersion of the client.
-     * @param role            that it claims.
-     * @param sender          id that it claims.
+     * @param clusterHigh high half of the UUID of the host's cluster.
+     * @param namedHigh   high half of the UUID in the request; 0 with the low half: whatever it is.
      * @return why it is refused, or null.
      */
     public static @Nullable Refusal verdict(

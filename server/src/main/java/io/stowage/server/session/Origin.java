@@ -12,31 +12,17 @@ public final class Origin {
     private final String name;
     private final Int2ObjectHashMap<Session> sessionByImage = new Int2ObjectHashMap<>();
 
-    /**
-     * An origin without sessions.
-     *
-     * @param name for people, the channel.
-     */
+    /** An origin without sessions. */
     public Origin(final String name) {
         this.name = name;
     }
 
-    /**
-     * The session on an image.
-     *
-     * @param aeronSessionId of the image.
-     * @return the session, or null if none was asked for yet or it is over.
-     */
+    /** The session on an image: the session, or null if none was asked for yet or it is over. */
     public @Nullable Session sessionOf(final int aeronSessionId) {
         return sessionByImage.get(aeronSessionId);
     }
 
-    /**
-     * The address that an image comes from.
-     *
-     * @param image of this origin.
-     * @return address without port; empty for IPC.
-     */
+    /** The address that an image comes from: address without port; empty for IPC. */
     static String hostOf(final Image image) {
         final String identity = image.sourceIdentity();
         final int colon = identity.lastIndexOf(':');

@@ -22,12 +22,7 @@ public final class RefusalFrame {
     /**
      * Fills the frame.
      *
-     * @param correlationId of the command.
-     * @param position      of the log, bytes.
-     * @param result        code.
-     * @param reason        behind it.
-     * @param expected      figure of the reason.
-     * @param found         figure of the reason.
+     * @param position of the log, bytes.
      * @return buffer with the frame at 0, {@link #LENGTH} bytes, valid until the next call.
      */
     public DirectBuffer encode(

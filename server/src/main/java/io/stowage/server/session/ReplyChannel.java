@@ -38,11 +38,7 @@ public final class ReplyChannel {
         this.prefix = prefix;
     }
 
-    /**
-     * The publication.
-     *
-     * @return null until there is one.
-     */
+    /** The publication: null until there is one. */
     public @Nullable ExclusivePublication publication() {
         return publication;
     }
@@ -56,41 +52,22 @@ public final class ReplyChannel {
         publication = value;
     }
 
-    /**
-     * Whether frames wait.
-     *
-     * @return whether {@link #sendQueued} has something to do.
-     */
+    /** Whether frames wait: whether {@link #sendQueued} has something to do. */
     public boolean hasQueued() {
         return !queue.isEmpty();
     }
 
-    /**
-     * What waits for the client.
-     *
-     * @return bytes of the frames, with their headers in the queue.
-     */
+    /** What waits for the client: bytes of the frames, with their headers in the queue. */
     public int waitingBytes() {
         return queue.used();
     }
 
-    /**
-     * The longest frame that the channel carries.
-     *
-     * @return bytes; 0 until there is a publication.
-     */
+    /** The longest frame that the channel carries: bytes; 0 until there is a publication. */
     public int maxFrameLength() {
         return publication == null ? 0 : publication.maxMessageLength() - prefix.capacity();
     }
 
-    /**
-     * Sends now, or keeps for later.
-     *
-     * @param buffer holding the frame.
-     * @param offset of the frame.
-     * @param length of the frame, bytes.
-     * @return what became of it.
-     */
+    /** Sends now, or keeps for later. */
     public SendOutcome send(final DirectBuffer buffer, final int offset, final int length) {
         if (!hasQueued()) {
             final SendOutcome outcome = offer(buffer, offset, length);
@@ -102,11 +79,7 @@ public final class ReplyChannel {
         return queue.add(buffer, offset, length) ? SendOutcome.QUEUED : SendOutcome.QUEUE_FULL;
     }
 
-    /**
-     * Sends what waits, as far as the client takes it.
-     *
-     * @return SENT when nothing waits any more; else why the oldest frame still does.
-     */
+    /** Sends what waits, as far as the client takes it: SENT when nothing waits any more; else why the oldest frame still does. */
     public SendOutcome sendQueued() {
         while (!queue.isEmpty()) {
             final SendOutcome outcome = offer(queue.buffer(), queue.peekOffset(), queue.peekLength());

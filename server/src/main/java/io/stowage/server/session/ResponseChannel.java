@@ -23,12 +23,7 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
     private static final String LOCALHOST = "localhost";
     private static final int MAX_PORT = 65_535;
 
-    /**
-     * Reads a channel.
-     *
-     * @param text as the client sent it.
-     * @return the channel, or null where the server will not open it.
-     */
+    /** Reads a channel: the channel, or null where the server will not open it. */
     public static @Nullable ResponseChannel parse(final String text) {
         final ChannelUri uri;
         try {
@@ -58,12 +53,7 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
         return new ResponseChannel("aeron:udp?endpoint=" + endpoint, host, address.isLoopbackAddress());
     }
 
-    /**
-     * The channel with the length of its terms.
-     *
-     * @param termBufferLength of the publication, bytes.
-     * @return an Aeron channel.
-     */
+    /** The channel with the length of its terms. */
     public String withTermLength(final int termBufferLength) {
         return uri + (host.isEmpty() ? '?' : '|') + "term-length=" + termBufferLength;
     }
@@ -72,7 +62,6 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
      * Whether a literal address is this machine's loopback.
      *
      * @param literal address; anything else is not.
-     * @return whether it is.
      */
     public static boolean isLoopback(final String literal) {
         final InetAddress address = addressOf(literal);
@@ -82,7 +71,6 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
     /**
      * Whether a host is an address and no name that could lead elsewhere.
      *
-     * @param host as configured.
      * @return true for a literal address, with or without brackets, and for localhost.
      */
     public static boolean isAddress(final String host) {

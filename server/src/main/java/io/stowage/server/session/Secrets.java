@@ -68,21 +68,12 @@ public final class Secrets {
         return secret;
     }
 
-    /**
-     * Whether nobody has a secret.
-     *
-     * @return true for {@link #NONE}.
-     */
+    /** Whether nobody has a secret: true for {@link #NONE}. */
     public boolean isEmpty() {
         return byOwner.isEmpty();
     }
 
-    /**
-     * The secret by which a role proves itself.
-     *
-     * @param role that connects.
-     * @return a copy of its bytes, the first if there are several; null if it has none.
-     */
+    /** The secret by which a role proves itself: a copy of its bytes, the first if there are several; null if it has none. */
     public byte @Nullable [] of(final Role role) {
         final List<byte[]> secrets = byOwner.get(role.name());
         return secrets == null ? null : secrets.getFirst().clone();
@@ -91,9 +82,7 @@ public final class Secrets {
     /**
      * The same with new secrets for the members of a cluster, one for each, in place of those that they had.
      *
-     * @param random  source of their bytes.
-     * @param members their numbers.
-     * @return secrets for each of them.
+     * @param random source of their bytes.
      */
     public Secrets withMembers(final SecureRandom random, final List<Integer> members) {
         final Secrets copy = new Secrets();
@@ -106,12 +95,7 @@ public final class Secrets {
         return copy;
     }
 
-    /**
-     * The secrets of a role alone: what belongs on a machine where nobody else speaks.
-     *
-     * @param role that speaks there.
-     * @return its secrets.
-     */
+    /** The secrets of a role alone: what belongs on a machine where nobody else speaks. */
     public Secrets only(final Role role) {
         final Secrets copy = new Secrets();
         copy.byOwner.put(role.name(), byOwner.getOrDefault(role.name(), List.of()));
@@ -121,7 +105,6 @@ public final class Secrets {
     /**
      * The secrets that a sender may prove itself by.
      *
-     * @param role   that it claims.
      * @param sender id that it claims; of a member, {@link #senderOf}.
      * @return the one to use first, first; empty if it cannot connect.
      */
@@ -135,16 +118,7 @@ public final class Secrets {
         return accepted;
     }
 
-    /**
-     * Finds the secret that a proof was made with.
-     *
-     * @param role      that is claimed.
-     * @param sender    id that is claimed.
-     * @param sessionId of the challenge.
-     * @param nonce     of the challenge.
-     * @param proof     that came.
-     * @return the secret; null if the proof is wrong.
-     */
+    /** Finds the secret that a proof was made with: the secret; null if the proof is wrong. */
     public byte @Nullable [] provedBy(
             final Role role, final int sender, final long sessionId, final byte[] nonce, final byte[] proof) {
         for (final byte[] secret : accepted(role, sender)) {
@@ -155,12 +129,7 @@ public final class Secrets {
         return null;
     }
 
-    /**
-     * As whom a member speaks.
-     *
-     * @param member its number.
-     * @return id of the sender; never 0, which is any member.
-     */
+    /** As whom a member speaks: id of the sender; never 0, which is any member. */
     public static int senderOf(final int member) {
         return member + 1;
     }

@@ -24,7 +24,6 @@ public final class SecretsFile {
     /**
      * Reads the secrets.
      *
-     * @param file to be read.
      * @return the secrets of the roles that it names.
      * @throws ServerException if it is missing, readable by others, or not well formed; the message says what to do.
      */
@@ -39,8 +38,7 @@ public final class SecretsFile {
     /**
      * Writes secrets into a new file that only its owner may read.
      *
-     * @param file    to be created; an existing one is never replaced.
-     * @param secrets to be written.
+     * @param file to be created; an existing one is never replaced.
      * @throws ServerException if the file exists or cannot be written; the message says what to do.
      */
     public static void write(final Path file, final Secrets secrets) {

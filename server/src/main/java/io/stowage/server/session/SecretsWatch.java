@@ -52,7 +52,6 @@ public final class SecretsWatch implements AutoCloseable {
     /**
      * Begins to watch a file that was just read.
      *
-     * @param file  of the secrets.
      * @param taker gets them, on the thread of the watch, each time that they have changed.
      * @return to be closed.
      */

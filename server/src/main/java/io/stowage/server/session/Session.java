@@ -30,10 +30,8 @@ public final class Session implements Speaker {
     /**
      * A session that is about to connect.
      *
-     * @param id      positive, unique since the server started.
-     * @param origin  where its frames come from.
-     * @param attempt what it asked for.
-     * @param memory  for the frames that wait for it.
+     * @param id     positive, unique since the server started.
+     * @param memory for the frames that wait for it.
      */
     Session(final long id, final Origin origin, final ConnectAttempt attempt, final ReplyMemory memory) {
         this.id = id;
@@ -42,11 +40,7 @@ public final class Session implements Speaker {
         this.replies = new ReplyChannel(memory);
     }
 
-    /**
-     * The id in the log and on the wire.
-     *
-     * @return positive.
-     */
+    /** The id in the log and on the wire: positive. */
     public long id() {
         return id;
     }
@@ -61,29 +55,17 @@ public final class Session implements Speaker {
         return attempt.sender();
     }
 
-    /**
-     * Where it stands.
-     *
-     * @return its state.
-     */
+    /** Where it stands. */
     public SessionState state() {
         return state;
     }
 
-    /**
-     * Whether its commands are taken.
-     *
-     * @return true in {@link SessionState#OPEN}.
-     */
+    /** Whether its commands are taken: true in {@link SessionState#OPEN}. */
     public boolean isOpen() {
         return state == SessionState.OPEN;
     }
 
-    /**
-     * Notes that a frame arrived.
-     *
-     * @param nowNs time of the loop, nanoseconds.
-     */
+    /** Notes that a frame arrived. */
     public void heard(final long nowNs) {
         lastHeardNs = nowNs;
     }

@@ -27,15 +27,7 @@ public final class SessionAdapter {
     private final SessionKeepAliveDecoder keepAlive = new SessionKeepAliveDecoder();
     private final SessionCloseDecoder close = new SessionCloseDecoder();
 
-    /**
-     * An adapter of one server.
-     *
-     * @param clusterHigh high half of its cluster UUID.
-     * @param clusterLow  low half.
-     * @param settings    bounds.
-     * @param table       of the sessions.
-     * @param supervisor  of the sessions.
-     */
+    /** An adapter of one server. */
     public SessionAdapter(
             final long clusterHigh,
             final long clusterLow,
@@ -46,12 +38,7 @@ public final class SessionAdapter {
         this.supervisor = supervisor;
     }
 
-    /**
-     * Whether a message is about sessions.
-     *
-     * @param templateId of it.
-     * @return whether {@link #onFrame} takes it.
-     */
+    /** Whether a message is about sessions: whether {@link #onFrame} takes it. */
     public static boolean takes(final int templateId) {
         return templateId == ConnectRequestDecoder.TEMPLATE_ID
                 || templateId == ChallengeResponseDecoder.TEMPLATE_ID
@@ -62,13 +49,7 @@ public final class SessionAdapter {
     /**
      * Takes a frame of a template that {@link #takes} names, with an SBE header of this schema.
      *
-     * @param origin  that it came from.
-     * @param image   that it came on.
      * @param session on that image, or null.
-     * @param buffer  holding the frame.
-     * @param offset  of the frame.
-     * @param length  of the frame, bytes.
-     * @param nowNs   time of the loop, nanoseconds.
      * @return false where it is malformed or comes at the wrong time, and nothing was done.
      */
     public boolean onFrame(

@@ -47,7 +47,6 @@ public final class SessionContext {
      * Silence after which a session is closed.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public SessionContext sessionTimeoutNs(final long value) {
         requireNotConcluded();
@@ -64,7 +63,6 @@ public final class SessionContext {
      * Time that a client has to connect its response channel and to answer the challenge.
      *
      * @param value nanoseconds.
-     * @return this.
      */
     public SessionContext handshakeTimeoutNs(final long value) {
         requireNotConcluded();
@@ -77,12 +75,7 @@ public final class SessionContext {
         return handshakeTimeoutNs;
     }
 
-    /**
-     * Sessions that may be open.
-     *
-     * @param value count.
-     * @return this.
-     */
+    /** Sessions that may be open. */
     public SessionContext maxSessions(final int value) {
         requireNotConcluded();
         maxSessions = value;
@@ -98,7 +91,6 @@ public final class SessionContext {
      * What may wait for a slow client before its session is closed.
      *
      * @param value bytes, a multiple of 8.
-     * @return this.
      */
     public SessionContext replyQueueBytes(final int value) {
         requireNotConcluded();
@@ -115,7 +107,6 @@ public final class SessionContext {
      * Term length of response channels; the longest reply is an eighth of it. Memory is taken as it is written.
      *
      * @param value bytes, a power of two.
-     * @return this.
      */
     public SessionContext responseTermBufferLength(final int value) {
         requireNotConcluded();
@@ -132,7 +123,6 @@ public final class SessionContext {
      * The same for the channels of chunks, which are many and get short replies.
      *
      * @param value bytes, a power of two.
-     * @return this.
      */
     public SessionContext chunkResponseTermBufferLength(final int value) {
         requireNotConcluded();
@@ -149,7 +139,6 @@ public final class SessionContext {
      * Secrets of the roles. Without them only clients on this machine are accepted.
      *
      * @param value secrets, or {@link Secrets#NONE}.
-     * @return this.
      */
     public SessionContext secrets(final Secrets value) {
         requireNotConcluded();
@@ -161,7 +150,6 @@ public final class SessionContext {
      * Reads the secrets from a file, which is read again whenever it changes.
      *
      * @param value path, as {@link SecretsFile}.
-     * @return this.
      * @throws ServerException if it cannot be used.
      */
     public SessionContext secretsFile(final Path value) {
@@ -194,7 +182,6 @@ public final class SessionContext {
      * Whether the operator may send what extent managers and chunks send, to try things and to repair them.
      *
      * @param value true by default.
-     * @return this.
      */
     public SessionContext operatorMayActForOthers(final boolean value) {
         requireNotConcluded();
@@ -207,12 +194,7 @@ public final class SessionContext {
         return operatorMayActForOthers;
     }
 
-    /**
-     * Source of the challenges.
-     *
-     * @param value generator.
-     * @return this.
-     */
+    /** Source of the challenges. */
     public SessionContext random(final SecureRandom value) {
         requireNotConcluded();
         random = value;
@@ -227,7 +209,6 @@ public final class SessionContext {
     /**
      * Checks the settings; they may not be changed afterwards.
      *
-     * @return this.
      * @throws ServerException if they do not fit together, naming them.
      */
     public SessionContext conclude() {

@@ -22,10 +22,7 @@ public final class SessionEventFrame {
     /**
      * The frame of one host.
      *
-     * @param clusterHigh  high half of its cluster UUID.
-     * @param clusterLow   low half.
      * @param leaderMember that speaks; -1 standalone.
-     * @param maxCommandLength longest command that it takes, bytes.
      */
     public SessionEventFrame(
             final long clusterHigh, final long clusterLow, final int leaderMember, final int maxCommandLength) {
@@ -38,13 +35,9 @@ public final class SessionEventFrame {
     /**
      * Fills the frame.
      *
-     * @param correlationId of the connect request.
-     * @param sessionId     that it is about.
-     * @param position      of the log, bytes.
-     * @param result        OK: open; else refused or closed.
-     * @param reason        behind it.
-     * @param closed        TRUE where the session was open.
-     * @param detail        one line for people.
+     * @param position of the log, bytes.
+     * @param result   OK: open; else refused or closed.
+     * @param closed   TRUE where the session was open.
      * @return buffer with the frame at 0, {@link #length()} bytes, valid until the next call.
      */
     public DirectBuffer encode(
@@ -71,11 +64,7 @@ public final class SessionEventFrame {
         return buffer;
     }
 
-    /**
-     * How long the frame is that was filled last.
-     *
-     * @return bytes.
-     */
+    /** How long the frame is that was filled last, bytes. */
     public int length() {
         return MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
     }

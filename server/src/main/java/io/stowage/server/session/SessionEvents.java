@@ -22,10 +22,7 @@ public final class SessionEvents {
     /**
      * For one server.
      *
-     * @param clusterHigh high half of its cluster UUID.
-     * @param clusterLow  low half.
-     * @param maxCommandLength longest command that it takes, bytes.
-     * @param position    of its log, bytes.
+     * @param position of its log, bytes.
      */
     public SessionEvents(
             final long clusterHigh, final long clusterLow, final int maxCommandLength, final LongSupplier position) {

@@ -16,25 +16,12 @@ public final class SessionShares {
 
     private SessionShares() {}
 
-    /**
-     * How many there can be in all.
-     *
-     * @param maxSessions as configured.
-     * @return count.
-     */
+    /** How many there can be in all. */
     public static int atMost(final int maxSessions) {
         return withParts(maxSessions) + KEPT_FOR_OPERATORS;
     }
 
-    /**
-     * Whether a role may have one more.
-     *
-     * @param role        that asks.
-     * @param maxSessions as configured.
-     * @param open        sessions that are open.
-     * @param openOf      the same of one role.
-     * @return whether there is room for it.
-     */
+    /** Whether a role may have one more. */
     public static boolean hasRoom(
             final Role role, final int maxSessions, final int open, final ToIntFunction<Role> openOf) {
         if (role == Role.OPERATOR) {

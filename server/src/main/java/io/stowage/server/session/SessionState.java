@@ -31,12 +31,7 @@ public enum SessionState {
     /** Over. */
     CLOSED;
 
-    /**
-     * Whether one state may follow this one.
-     *
-     * @param next state.
-     * @return whether the table has it.
-     */
+    /** Whether one state may follow this one. */
     public boolean mayBecome(final SessionState next) {
         return switch (this) {
             case CONNECTING -> next == CHALLENGED || next == ENDING || next == CLOSED;

@@ -49,11 +49,6 @@ public final class SessionSupervisor {
     /**
      * A supervisor of no sessions yet.
      *
-     * @param aeron        to add response publications with.
-     * @param settings     bounds.
-     * @param table        of the sessions.
-     * @param events       encoder of what sessions are told.
-     * @param listener     told about each session.
      * @param errorHandler told about what is not a client's fault.
      */
     public SessionSupervisor(
@@ -74,10 +69,6 @@ public final class SessionSupervisor {
     /**
      * Sends a frame to a session, or keeps it until the client takes it. A client that is too slow loses its session.
      *
-     * @param session to be told.
-     * @param buffer  holding the frame.
-     * @param offset  of the frame.
-     * @param length  of the frame, bytes.
      * @return false where the response channel cannot carry a frame of this length; nothing was sent then.
      */
     public boolean send(final Session session, final DirectBuffer buffer, final int offset, final int length) {
@@ -89,30 +80,17 @@ public final class SessionSupervisor {
         return true;
     }
 
-    /**
-     * The longest frame that a session's response channel carries.
-     *
-     * @param session that is open.
-     * @return bytes.
-     */
+    /** The longest frame that a session's response channel carries, bytes. */
     public int maxFrameLength(final Session session) {
         return session.replies().maxFrameLength();
     }
 
-    /**
-     * Frames that had to wait because a response channel was full.
-     *
-     * @return their count since the start.
-     */
+    /** Frames that had to wait because a response channel was full. */
     public long queuedCount() {
         return queuedCount;
     }
 
-    /**
-     * What clients have not taken yet.
-     *
-     * @return bytes of the frames that wait now, with their headers.
-     */
+    /** What clients have not taken yet: bytes of the frames that wait now, with their headers. */
     public long waitingBytes() {
         long bytes = 0;
         for (int i = 0; i < attended.size(); i++) {
@@ -121,21 +99,12 @@ public final class SessionSupervisor {
         return bytes;
     }
 
-    /**
-     * Whether any session connects, ends, or has frames that wait.
-     *
-     * @return whether {@link #attend} has something to look at.
-     */
+    /** Whether any session connects, ends, or has frames that wait: whether {@link #attend} has something to look at. */
     public boolean isAttending() {
         return !attended.isEmpty();
     }
 
-    /**
-     * One turn: response channels that connected, frames that waited, sessions that end.
-     *
-     * @param nowNs time of the loop, nanoseconds.
-     * @return how much was done.
-     */
+    /** One turn: response channels that connected, frames that waited, sessions that end. */
     public int attend(final long nowNs) {
         int workCount = 0;
         for (int i = lostImages.size() - 1; i >= 0; i--) {
@@ -157,12 +126,7 @@ public final class SessionSupervisor {
         return workCount;
     }
 
-    /**
-     * Looks at the time-outs of all sessions.
-     *
-     * @param nowNs time of the loop, nanoseconds.
-     * @return how many ended.
-     */
+    /** Looks at the time-outs of all sessions. */
     public int tick(final long nowNs) {
         int workCount = 0;
         for (int i = table.size() - 1; i >= 0; i--) {
@@ -186,8 +150,6 @@ public final class SessionSupervisor {
      * Ends a session: tells the client why, behind whatever it has not taken yet.
      *
      * @param session to end; one that ends already is left alone.
-     * @param why     it ends.
-     * @param nowNs   time of the loop, nanoseconds.
      */
     public void end(final Session session, final EndReason why, final long nowNs) {
         final SessionState before = session.state();
@@ -201,11 +163,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /**
-     * Ends all sessions, for the server stops.
-     *
-     * @param nowNs time of the loop, nanoseconds.
-     */
+    /** Ends all sessions, for the server stops. */
     public void endAll(final long nowNs) {
         for (int i = table.size() - 1; i >= 0; i--) {
             end(table.at(i), EndReason.SERVER_CLOSED, nowNs);
@@ -214,9 +172,6 @@ public final class SessionSupervisor {
 
     /**
      * Notes that the image of a client is gone. May be called from Aeron's handlers: nothing is closed before the next turn.
-     *
-     * @param origin         of the image.
-     * @param aeronSessionId of the image.
      */
     public void onImageLost(final Origin origin, final int aeronSessionId) {
         final Session session = origin.sessionOf(aeronSessionId);

@@ -13,21 +13,12 @@ public final class SessionTable {
     private final List<Session> all = new ArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
 
-    /**
-     * The session with an id.
-     *
-     * @param sessionId of the session.
-     * @return the session, or null if it is over.
-     */
+    /** The session with an id: the session, or null if it is over. */
     public @Nullable Session byId(final long sessionId) {
         return byId.get(sessionId);
     }
 
-    /**
-     * How many there are, in all states.
-     *
-     * @return their count.
-     */
+    /** How many there are, in all states. */
     public int size() {
         return all.size();
     }
@@ -36,17 +27,12 @@ public final class SessionTable {
      * One of them, for walking over all by index.
      *
      * @param index 0 to {@link #size()} - 1; the order means nothing and changes with every removal.
-     * @return the session.
      */
     public Session at(final int index) {
         return all.get(index);
     }
 
-    /**
-     * How many sessions are open.
-     *
-     * @return their count.
-     */
+    /** How many sessions are open. */
     public int openCount() {
         int count = 0;
         for (int i = 0; i < all.size(); i++) {
@@ -69,9 +55,7 @@ public final class SessionTable {
     /**
      * Whether an event is meant for a session.
      *
-     * @param session any.
-     * @param role    whose sessions are meant.
-     * @param id      of the extent manager or chunk; 0: all of the role.
+     * @param id of the extent manager or chunk; 0: all of the role.
      * @return whether it is open and of that role and id.
      */
     public static boolean concerns(final Session session, final Role role, final int id) {

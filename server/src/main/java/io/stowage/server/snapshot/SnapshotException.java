@@ -4,21 +4,12 @@ package io.stowage.server.snapshot;
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * For what the operator can put right.
-     *
-     * @param message what to do.
-     */
+    /** For what the operator can put right. */
     public SnapshotException(final String message) {
         super(message);
     }
 
-    /**
-     * For what the operator can put right.
-     *
-     * @param message what to do.
-     * @param cause   of it.
-     */
+    /** For what the operator can put right. */
     public SnapshotException(final String message, final Throwable cause) {
         super(message, cause);
     }

@@ -60,11 +60,7 @@ public final class SnapshotIntake implements AutoCloseable {
         }
     }
 
-    /**
-     * What has arrived.
-     *
-     * @return bytes.
-     */
+    /** What has arrived, bytes. */
     public long length() {
         return length;
     }
@@ -72,9 +68,7 @@ public final class SnapshotIntake implements AutoCloseable {
     /**
      * Appends a piece.
      *
-     * @param source with the piece.
-     * @param offset of the piece.
-     * @param count  of its bytes.
+     * @param count of its bytes.
      * @throws SnapshotException if it cannot be written.
      */
     public void add(final DirectBuffer source, final int offset, final int count) {
@@ -96,7 +90,6 @@ public final class SnapshotIntake implements AutoCloseable {
     /**
      * Puts what has arrived in place of an engine's state.
      *
-     * @param engine    fresh.
      * @param position  that it must have then.
      * @param stateHash that it must have then.
      * @throws SnapshotException if it is not what was promised; the engine must be closed then.
@@ -131,7 +124,6 @@ public final class SnapshotIntake implements AutoCloseable {
     /**
      * Publishes what was loaded as a snapshot of the data directory.
      *
-     * @param position of it.
      * @throws SnapshotException if it cannot be renamed.
      */
     public void publish(final long position) {

@@ -23,12 +23,7 @@ public final class SnapshotMaker {
     private final SnapshotStore store;
     private final Supplier<SnapshotStore.Restored> start;
 
-    /**
-     * Looks at nothing yet.
-     *
-     * @param home   data directory of a server.
-     * @param limits that its journal was written with.
-     */
+    /** Looks at nothing yet. */
     public SnapshotMaker(final Path home, final Limits limits) {
         this(home, limits, new SnapshotStore(home));
     }
@@ -47,10 +42,8 @@ public final class SnapshotMaker {
     /**
      * What was made.
      *
-     * @param file      published.
-     * @param stateHash of it.
-     * @param replayed  entries that were applied for it.
-     * @param warnings  about older snapshots that could not be used.
+     * @param replayed entries that were applied for it.
+     * @param warnings about older snapshots that could not be used.
      */
     public record Made(SnapshotFile file, long stateHash, long replayed, List<String> warnings) {
         /** Keeps what is given. */
@@ -64,7 +57,6 @@ public final class SnapshotMaker {
      * was about to read, it has made a newer snapshot before: the work begins again from there.
      *
      * @param progress told now and then; what it throws ends the work, and nothing is published.
-     * @return what was made.
      * @throws SnapshotException                          if it cannot be written.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */

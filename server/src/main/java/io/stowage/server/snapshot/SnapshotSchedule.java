@@ -53,13 +53,9 @@ public final class SnapshotSchedule implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param home     data directory of the server.
-     * @param limits   of its engine.
-     * @param settings how often, and what is kept.
-     * @param position of the log, readable from any thread.
-     * @param errors   told what goes wrong.
-     * @param journalFailed told, on the thread of the schedule, that the journal could not be forced: then nobody knows what of it is on the
-     *                      disk, and there are no snapshots any more.
+     * @param position      of the log, readable from any thread.
+     * @param journalFailed told, on the thread of the schedule, that the journal could not be forced: then nobody knows what of it is on the disk, and there are no
+     *     snapshots any more.
      * @return the schedule, to be closed before the directory is given back.
      */
     public static SnapshotSchedule start(

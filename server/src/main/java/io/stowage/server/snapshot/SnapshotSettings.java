@@ -22,11 +22,7 @@ public record SnapshotSettings(long intervalBytes, int keep, long journalKeepByt
         }
     }
 
-    /**
-     * Whether the server makes snapshots by itself.
-     *
-     * @return false if the interval is 0.
-     */
+    /** Whether the server makes snapshots by itself: false if the interval is 0. */
     public boolean isOn() {
         return intervalBytes > 0;
     }

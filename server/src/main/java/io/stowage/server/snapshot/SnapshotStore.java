@@ -51,11 +51,7 @@ public final class SnapshotStore {
     /** Files whose bytes were checked; they never change. */
     private final Set<Path> good = new HashSet<>();
 
-    /**
-     * Looks at nothing yet.
-     *
-     * @param home data directory of a server.
-     */
+    /** Looks at nothing yet. */
     public SnapshotStore(final Path home) {
         this.home = home;
         this.directory = home.resolve(DIRECTORY);
@@ -77,7 +73,6 @@ public final class SnapshotStore {
     /**
      * All snapshots, the newest first.
      *
-     * @return published files.
      * @throws SnapshotException if the directory cannot be read.
      */
     public List<SnapshotFile> list() {
@@ -109,11 +104,7 @@ public final class SnapshotStore {
         }
     }
 
-    /**
-     * Position up to which the journal was forced for a snapshot.
-     *
-     * @return that of the newest; 0 if there is none.
-     */
+    /** Position up to which the journal was forced for a snapshot: that of the newest; 0 if there is none. */
     public long newestPosition() {
         final List<SnapshotFile> all = list();
         return all.isEmpty() ? 0 : all.getFirst().position();
@@ -123,7 +114,6 @@ public final class SnapshotStore {
      * Notes that the limits change here: by the new ones the log before would give another state, and so nothing goes on from one before any
      * more. There has to be a snapshot of this position.
      *
-     * @param position of the log.
      * @throws SnapshotException if it cannot be written.
      */
     public void changeLimits(final long position) {
@@ -165,7 +155,6 @@ public final class SnapshotStore {
     /**
      * Loads the newest snapshot that is good.
      *
-     * @param limits of the engine.
      * @return the engine: fresh, at position 0, where there is no good one.
      * @throws SnapshotException if a good one holds more than the limits allow: the journal would give another state by these.
      */
@@ -176,8 +165,6 @@ public final class SnapshotStore {
     /**
      * Loads the newest snapshot that is good and not beyond a point of the log.
      *
-     * @param limits          of the engine.
-     * @param mostPosition    position that it may have.
      * @param mostTimestampMs time of the log that it may have, milliseconds since 1970.
      * @return the engine: fresh, at position 0, where there is no good one.
      * @throws SnapshotException if a good one holds more than the limits allow: the journal would give another state by these.
@@ -253,7 +240,6 @@ public final class SnapshotStore {
     /**
      * What a look at every byte of a snapshot found.
      *
-     * @param file      of it.
      * @param fault     what is wrong with it, or null.
      * @param stateHash of the state that it holds; 0 where something is wrong.
      */
@@ -331,7 +317,6 @@ public final class SnapshotStore {
      * Publishes the state of an engine.
      *
      * @param engine that nobody changes meanwhile; the journal up to its position must be on the disk.
-     * @return the file.
      * @throws SnapshotException if it cannot be written; nothing is left of it then.
      */
     public SnapshotFile publish(final Engine engine) {
@@ -351,9 +336,7 @@ public final class SnapshotStore {
     /**
      * Writes the state of an engine into any file.
      *
-     * @param engine that nobody changes meanwhile.
      * @param target file; replaced if it is there.
-     * @return the file.
      * @throws SnapshotException if it cannot be written; nothing is left of it then.
      */
     public static SnapshotFile publish(final Engine engine, final Path target) {
@@ -372,7 +355,6 @@ public final class SnapshotStore {
      * Deletes all that are older than the newest good snapshots, and what dead processes left unfinished. A damaged one counts
      * for nothing: each file is read once to tell, and stays, if it is newer than the oldest that is kept, for people to look at.
      *
-     * @param keep how many good ones stay.
      * @return position that all good ones are at or above: the journal before it is needed by none; 0 if there are fewer.
      * @throws SnapshotException if one cannot be deleted.
      */
@@ -398,7 +380,6 @@ public final class SnapshotStore {
     /**
      * Puts the snapshots of states beyond a position out of the way, into a folder beside the others, where nobody looks for them.
      *
-     * @param position of the newest state that stays.
      * @return where they lie now; null if there is none.
      * @throws SnapshotException if one cannot be moved.
      */

@@ -26,7 +26,6 @@ final class SnapshotWriter {
     /**
      * Writes and publishes.
      *
-     * @param engine that nobody changes meanwhile.
      * @param target of the rename; replaced if it is there.
      * @return length of the file, bytes.
      * @throws IOException if the file cannot be written; nothing is left of it then.

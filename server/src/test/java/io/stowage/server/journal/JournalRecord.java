@@ -10,8 +10,6 @@ import org.agrona.DirectBuffer;
  *
  * @param position    of the entry.
  * @param timestampMs of its batch.
- * @param sessionId   as appended.
- * @param flags       as appended.
  * @param command     its bytes.
  */
 record JournalRecord(long position, long timestampMs, long sessionId, int flags, List<Byte> command) {

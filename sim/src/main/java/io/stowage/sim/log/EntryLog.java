@@ -30,11 +30,8 @@ public final class EntryLog {
     /**
      * Appends an entry; its frame is copied.
      *
-     * @param timestampMs of the log's clock.
-     * @param sessionId   of the sender; 0: the host.
-     * @param frame       to copy from.
-     * @param length      of the frame, from offset 0, bytes.
-     * @return the entry, to be applied.
+     * @param sessionId of the sender; 0: the host.
+     * @param length    of the frame, from offset 0, bytes.
      */
     public LogEntry append(final long timestampMs, final long sessionId, final DirectBuffer frame, final int length) {
         final byte[] copy = new byte[length];
@@ -49,51 +46,29 @@ public final class EntryLog {
         return entry;
     }
 
-    /**
-     * Whether no entry was forgotten.
-     *
-     * @return true as long as it is not longer than was allowed.
-     */
+    /** Whether no entry was forgotten: true as long as it is not longer than was allowed. */
     public boolean isWhole() {
         return position <= maxLength;
     }
 
-    /**
-     * Where it ends.
-     *
-     * @return bytes.
-     */
+    /** Where it ends, bytes. */
     public long position() {
         return position;
     }
 
-    /**
-     * All entries.
-     *
-     * @return a view, oldest first; empty for a log that is not whole.
-     */
+    /** All entries: a view, oldest first; empty for a log that is not whole. */
     public List<LogEntry> entries() {
         return Collections.unmodifiableList(entries);
     }
 
-    /**
-     * An engine with all entries applied, from zero.
-     *
-     * @param limits of the engine.
-     * @return to be closed.
-     */
+    /** An engine with all entries applied, from zero: to be closed. */
     public Engine replay(final Limits limits) {
         final Engine engine = new Engine(limits, RulesLevel.NEWEST);
         entries.forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
         return engine;
     }
 
-    /**
-     * An engine that starts from a snapshot taken in the middle, with the entries behind it applied.
-     *
-     * @param limits of the engine.
-     * @return to be closed.
-     */
+    /** An engine that starts from a snapshot taken in the middle, with the entries behind it applied: to be closed. */
     public Engine replayFromSnapshot(final Limits limits) {
         final int middle = entries.size() / 2;
         final UnsafeBuffer snapshot = new UnsafeBuffer(snapshotBefore(middle, limits));

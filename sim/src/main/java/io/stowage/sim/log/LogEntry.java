@@ -13,21 +13,12 @@ import org.agrona.DirectBuffer;
  * @param frame       from offset 0 to the buffer's capacity; never changed.
  */
 public record LogEntry(long position, long timestampMs, long sessionId, DirectBuffer frame) {
-    /**
-     * Which message it is.
-     *
-     * @return template id.
-     */
+    /** Which message it is. */
     public int templateId() {
         return Engine.templateId(frame, 0, frame.capacity());
     }
 
-    /**
-     * Applies it.
-     *
-     * @param engine whose log ends before it.
-     * @param sink   for its reply.
-     */
+    /** Applies it. */
     public void applyTo(final Engine engine, final ReplySink sink) {
         engine.onEntry(position, timestampMs, sessionId, frame, 0, frame.capacity(), sink);
     }

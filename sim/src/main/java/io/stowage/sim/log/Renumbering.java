@@ -28,7 +28,6 @@ public final class Renumbering {
      * Numbers a log anew.
      *
      * @param log by growing positions; times stay as they are.
-     * @return the same entries without gaps.
      */
     public static List<LogEntry> of(final List<LogEntry> log) {
         final NavigableMap<Long, Long> moved = new TreeMap<>();

@@ -6,7 +6,6 @@ import java.util.Map;
 /**
  * A keepalive that was taken.
  *
- * @param chunk    id.
  * @param position of the log after it.
  * @param fence    that the chunk returned; negative: none.
  * @param tiers    that it offers, with their figures.
@@ -15,7 +14,6 @@ public record KeepAlive(int chunk, long position, long fence, Map<Tier, TierRead
     /**
      * Figures of one tier, bytes.
      *
-     * @param total               capacity.
      * @param failed              of which failed.
      * @param thinUsedNormal      measured bytes of NORMAL thin segments.
      * @param thinUsedPrioritized measured bytes of PRIORITIZED thin segments.

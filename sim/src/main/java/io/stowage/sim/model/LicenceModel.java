@@ -26,18 +26,13 @@ public final class LicenceModel {
     /**
      * A chunk was registered, with a capacity that the licence covers.
      *
-     * @param chunk id.
      * @param bytes raw capacity that it named; 0: none yet.
      */
     public void registered(final int chunk, final long bytes) {
         rawBytes.merge(chunk, bytes, Math::max);
     }
 
-    /**
-     * A chunk is gone.
-     *
-     * @param chunk id.
-     */
+    /** A chunk is gone. */
     public void removed(final int chunk) {
         rawBytes.remove(chunk);
     }
@@ -45,8 +40,6 @@ public final class LicenceModel {
     /**
      * A chunk tells in a keepalive how large it is. What the licence covers counts from now on.
      *
-     * @param chunk id.
-     * @param bytes total of all tiers.
      * @return whether all of it is covered; if not, nothing that it grew by may be used.
      */
     public boolean covers(final int chunk, final long bytes) {
@@ -62,12 +55,7 @@ public final class LicenceModel {
         return true;
     }
 
-    /**
-     * Whether the licence has run out.
-     *
-     * @param timestampMs of the log's clock.
-     * @return true: nothing new is registered or allocated.
-     */
+    /** Whether the licence has run out: true: nothing new is registered or allocated. */
     public boolean isExpired(final long timestampMs) {
         return expiryMs != 0 && timestampMs > expiryMs;
     }

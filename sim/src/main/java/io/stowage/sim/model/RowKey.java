@@ -7,7 +7,6 @@ import io.stowage.codecs.Tier;
 /**
  * What a row of a report or a reservation is about.
  *
- * @param chunk     id.
  * @param tier      of the segments.
  * @param provision of the segments.
  * @param priority  of the segments.
@@ -19,12 +18,7 @@ public record RowKey(int chunk, Tier tier, Provision provision, Priority priorit
         return chunk * 8 + tier.value() * 4 + provision.value() * 2 + priority.value();
     }
 
-    /**
-     * The same with another provision.
-     *
-     * @param other provision.
-     * @return key.
-     */
+    /** The same with another provision. */
     public RowKey with(final Provision other) {
         return new RowKey(chunk, tier, other, priority);
     }

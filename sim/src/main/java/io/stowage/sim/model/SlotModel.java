@@ -13,26 +13,14 @@ public final class SlotModel {
     /** Nobody holds any. */
     public SlotModel() {}
 
-    /**
-     * Slots that are held at a chunk.
-     *
-     * @param chunk id.
-     * @return how many.
-     */
+    /** Slots that are held at a chunk. */
     public long held(final int chunk) {
         return running.values().stream()
                 .filter(each -> each.chunks.contains(chunk))
                 .count();
     }
 
-    /**
-     * A reposition was granted.
-     *
-     * @param number  of it.
-     * @param em      that runs it.
-     * @param version of its request.
-     * @param chunks  that are read or written.
-     */
+    /** A reposition was granted. */
     public void granted(final long number, final int em, final long version, final List<Integer> chunks) {
         running.put(number, new Running(em, version, List.copyOf(chunks)));
     }
@@ -40,9 +28,6 @@ public final class SlotModel {
     /**
      * An extent manager said that repositions ended.
      *
-     * @param em    that says so.
-     * @param first lowest number.
-     * @param last  highest number.
      * @param below space version below which it holds; 0: any.
      */
     public void ended(final int em, final long first, final long last, final long below) {
@@ -51,11 +36,7 @@ public final class SlotModel {
                 .removeIf(each -> each.em == em && (below == 0 || each.version < below));
     }
 
-    /**
-     * An extent manager is gone.
-     *
-     * @param em id.
-     */
+    /** An extent manager is gone. */
     public void forget(final int em) {
         running.values().removeIf(each -> each.em == em);
     }

@@ -23,14 +23,7 @@ public final class SpaceLimitsModel {
         settings.put(key, value);
     }
 
-    /**
-     * Whether a segment fits.
-     *
-     * @param key      where it would stand.
-     * @param bytes    nominal.
-     * @param protects whether it protects existing data.
-     * @return true within every limit.
-     */
+    /** Whether a segment fits: true within every limit. */
     public boolean fits(final RowKey key, final long bytes, final boolean protects) {
         final long capacity = space.capacity(key.chunk(), key.tier());
         final Terms terms = space.terms(key.chunk(), key.tier());
@@ -49,13 +42,7 @@ public final class SpaceLimitsModel {
         return fits;
     }
 
-    /**
-     * Whether a chunk stays at or below the high-water mark with a segment.
-     *
-     * @param key   where it would stand.
-     * @param bytes nominal.
-     * @return true if it does.
-     */
+    /** Whether a chunk stays at or below the high-water mark with a segment: true if it does. */
     public boolean staysBelowHighWater(final RowKey key, final long bytes) {
         final long limit = share(space.capacity(key.chunk(), key.tier()), setting(ConfigKey.HIGH_WATER_PPM));
         return space.terms(key.chunk(), key.tier()).allocated() + bytes <= limit;
@@ -64,8 +51,6 @@ public final class SpaceLimitsModel {
     /**
      * A setting in force.
      *
-     * @param key of the setting.
-     * @return value in its unit.
      * @throws IllegalStateException if the model was not told.
      */
     public long setting(final ConfigKey key) {

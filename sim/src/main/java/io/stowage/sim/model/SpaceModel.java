@@ -35,30 +35,17 @@ public final class SpaceModel {
     /** A model of a cluster without chunks. */
     public SpaceModel() {}
 
-    /**
-     * A setting changed.
-     *
-     * @param key   of the setting.
-     * @param value in its unit.
-     */
+    /** A setting changed. */
     public void configure(final ConfigKey key, final long value) {
         limits.configure(key, value);
     }
 
-    /**
-     * The limits of 2.5 over this model.
-     *
-     * @return limits.
-     */
+    /** The limits of 2.5 over this model. */
     public SpaceLimitsModel limits() {
         return limits;
     }
 
-    /**
-     * A chunk kept alive.
-     *
-     * @param keepAlive what it told.
-     */
+    /** A chunk kept alive. */
     public void keepAlive(final KeepAlive keepAlive) {
         for (final Tier tier : TIERS) {
             final MeasuredTier measuredTier = measuredTier(keepAlive.chunk(), tier);
@@ -73,14 +60,7 @@ public final class SpaceModel {
         offered.put(keepAlive.chunk(), Set.copyOf(keepAlive.tiers().keySet()));
     }
 
-    /**
-     * What a chunk may tell of a tier that must not grow.
-     *
-     * @param chunk   id.
-     * @param tier    of it.
-     * @param reading as told.
-     * @return the same with no more than the total that was told last.
-     */
+    /** What a chunk may tell of a tier that must not grow: the same with no more than the total that was told last. */
     public KeepAlive.TierReading cutToKnown(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
         final long total = Math.min(
                 reading.total(), offers(chunk, tier) ? measuredTier(chunk, tier).total() : 0);
@@ -88,24 +68,12 @@ public final class SpaceModel {
                 total, Math.min(reading.failed(), total), reading.thinUsedNormal(), reading.thinUsedPrioritized());
     }
 
-    /**
-     * An extent manager made itself known.
-     *
-     * @param em          id.
-     * @param incarnation of it.
-     */
+    /** An extent manager made itself known. */
     public void connected(final int em, final long incarnation) {
         ledger(em).connected(incarnation);
     }
 
-    /**
-     * Space was granted.
-     *
-     * @param em      extent manager id.
-     * @param version of its request.
-     * @param key     where.
-     * @param amount  how much.
-     */
+    /** Space was granted. */
     public void reserve(final int em, final long version, final RowKey key, final Amount amount) {
         add(ledger(em).pending(version), key, amount);
         add(pending, key, amount);
@@ -114,10 +82,7 @@ public final class SpaceModel {
     /**
      * Space was given back.
      *
-     * @param em      extent manager id.
-     * @param version under which it was granted.
-     * @param key     where.
-     * @param amount  how much, positive.
+     * @param amount how much, positive.
      * @throws IllegalStateException if less was granted.
      */
     public void free(final int em, final long version, final RowKey key, final Amount amount) {
@@ -131,14 +96,7 @@ public final class SpaceModel {
         add(pending, key, Amount.NONE.minus(amount));
     }
 
-    /**
-     * A report took effect.
-     *
-     * @param em      extent manager id.
-     * @param version of the report.
-     * @param rows    all that it holds.
-     * @return chunks of which something may have changed.
-     */
+    /** A report took effect: chunks of which something may have changed. */
     public Set<Integer> report(final int em, final long version, final Map<RowKey, Amount> rows) {
         final Ledger ledger = ledger(em);
         final Map<RowKey, Amount> old = new HashMap<>(ledger.reported());
@@ -167,9 +125,6 @@ public final class SpaceModel {
     /**
      * A row of a delta took effect.
      *
-     * @param em     extent manager id.
-     * @param key    where.
-     * @param change signed.
      * @throws IllegalStateException if it takes away more than was reported.
      */
     public void delta(final int em, final RowKey key, final Amount change) {
@@ -183,12 +138,7 @@ public final class SpaceModel {
         becameLive(key, Math.max(Math.max(0, -change.rxBytes()), change.bytes()));
     }
 
-    /**
-     * An extent manager is gone with all that it had.
-     *
-     * @param em extent manager id.
-     * @return chunks of which something may have changed.
-     */
+    /** An extent manager is gone with all that it had: chunks of which something may have changed. */
     public Set<Integer> removeExtentManager(final int em) {
         final Set<Integer> touched = report(em, Long.MAX_VALUE, Map.of());
         ledgers.remove(em);
@@ -198,7 +148,6 @@ public final class SpaceModel {
     /**
      * A chunk is gone.
      *
-     * @param chunk id.
      * @throws IllegalStateException if something is still reported or reserved there.
      */
     public void removeChunk(final int chunk) {
@@ -230,47 +179,22 @@ public final class SpaceModel {
         }
     }
 
-    /**
-     * Valid capacity that the chunk last told.
-     *
-     * @param chunk id.
-     * @param tier  of it.
-     * @return bytes.
-     */
+    /** Valid capacity that the chunk last told, bytes. */
     public long capacity(final int chunk, final Tier tier) {
         return offers(chunk, tier) ? measuredTier(chunk, tier).capacity() : 0;
     }
 
-    /**
-     * Whether the chunk's last keepalive named the tier.
-     *
-     * @param chunk id.
-     * @param tier  asked for.
-     * @return true if it offers it.
-     */
+    /** Whether the chunk's last keepalive named the tier: true if it offers it. */
     public boolean offers(final int chunk, final Tier tier) {
         return offered.getOrDefault(chunk, NO_TIERS).contains(tier);
     }
 
-    /**
-     * All terms of a chunk and tier.
-     *
-     * @param chunk id.
-     * @param tier  of it.
-     * @return both priorities together.
-     */
+    /** All terms of a chunk and tier. */
     public Terms terms(final int chunk, final Tier tier) {
         return terms(chunk, tier, Priority.NORMAL).plus(terms(chunk, tier, Priority.PRIORITIZED));
     }
 
-    /**
-     * All terms of a chunk, tier and priority.
-     *
-     * @param chunk    id.
-     * @param tier     of it.
-     * @param priority of the segments.
-     * @return its terms.
-     */
+    /** All terms of a chunk, tier and priority. */
     public Terms terms(final int chunk, final Tier tier, final Priority priority) {
         final RowKey thick = new RowKey(chunk, tier, Provision.THICK, priority);
         final RowKey thin = new RowKey(chunk, tier, Provision.THIN, priority);

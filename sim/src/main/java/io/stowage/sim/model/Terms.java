@@ -23,29 +23,17 @@ public record Terms(
         long thinPending,
         long thinRx,
         long thinNominal) {
-    /**
-     * What counts as taken.
-     *
-     * @return bytes; thinNominal is no part of it.
-     */
+    /** What counts as taken: bytes; thinNominal is no part of it. */
     public long allocated() {
         return thickAllocated() + thinAllocated();
     }
 
-    /**
-     * The thick part of what counts as taken.
-     *
-     * @return bytes.
-     */
+    /** The thick part of what counts as taken, bytes. */
     public long thickAllocated() {
         return thick + thickPending + thickRx;
     }
 
-    /**
-     * The thin part of what counts as taken.
-     *
-     * @return bytes.
-     */
+    /** The thin part of what counts as taken, bytes. */
     public long thinAllocated() {
         return thinUsed + thinNewFresh + thinNewAging + thinPending + thinRx;
     }
@@ -59,12 +47,7 @@ public record Terms(
         return thickAllocated() + thinNominal + thinPending + thinRx;
     }
 
-    /**
-     * The sum, term by term.
-     *
-     * @param other to be added.
-     * @return both together.
-     */
+    /** The sum, term by term. */
     public Terms plus(final Terms other) {
         return new Terms(
                 thick + other.thick,

@@ -12,7 +12,6 @@ public final class TopologyModel {
     /**
      * A place.
      *
-     * @param zone  name.
      * @param rack  name within the zone.
      * @param brick name within the rack; a node without one stands for itself.
      */
@@ -26,7 +25,6 @@ public final class TopologyModel {
     /**
      * A node stands somewhere, now.
      *
-     * @param node  id.
      * @param zone  name; empty: that of nodes nobody has placed.
      * @param rack  name; empty: the same.
      * @param brick name; empty: none.
@@ -40,22 +38,14 @@ public final class TopologyModel {
                         brick.isEmpty() ? "node " + node : "brick " + brick));
     }
 
-    /**
-     * A chunk registered on a node that may be new.
-     *
-     * @param node id.
-     */
+    /** A chunk registered on a node that may be new. */
     public void seen(final int node) {
         if (!nodes.containsKey(node)) {
             place(node, "", "", "");
         }
     }
 
-    /**
-     * A node is gone.
-     *
-     * @param node id.
-     */
+    /** A node is gone. */
     public void remove(final int node) {
         nodes.remove(node);
     }
@@ -63,8 +53,6 @@ public final class TopologyModel {
     /**
      * Where a node stands.
      *
-     * @param node id.
-     * @return its place.
      * @throws IllegalStateException if the model was not told.
      */
     public Place place(final int node) {
@@ -75,11 +63,7 @@ public final class TopologyModel {
         return place;
     }
 
-    /**
-     * All zones.
-     *
-     * @return their names.
-     */
+    /** All zones. */
     public Set<String> zones() {
         final Set<String> zones = new HashSet<>();
         nodes.values().forEach(place -> zones.add(place.zone()));
@@ -100,13 +84,7 @@ public final class TopologyModel {
         ZONE
     }
 
-    /**
-     * What tells a node's domain from others of its level.
-     *
-     * @param node  id.
-     * @param level above CHUNK.
-     * @return a path of names.
-     */
+    /** What tells a node's domain from others of its level. */
     public String domain(final int node, final Level level) {
         final Place place = place(node);
         return switch (level) {

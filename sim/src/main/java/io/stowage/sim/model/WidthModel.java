@@ -32,15 +32,7 @@ public final class WidthModel {
     /** Creates a cluster without extents. */
     public WidthModel() {}
 
-    /**
-     * Extents were granted.
-     *
-     * @param em      extent manager id.
-     * @param version of its request.
-     * @param pool    id.
-     * @param tier    of the extents.
-     * @param width   segments of each.
-     */
+    /** Extents were granted. */
     public void granted(final int em, final long version, final int pool, final Tier tier, final int width) {
         known(new Place(em, pool, tier))
                 .granted
@@ -51,7 +43,6 @@ public final class WidthModel {
     /**
      * A report took effect.
      *
-     * @param em      extent manager id.
      * @param version of the report: it covers what was granted below.
      * @param told    widths of its extents, in whatever pool; none: it does not tell.
      * @param held    tiers, by the id of the pool, in which the report has anything.
@@ -79,22 +70,12 @@ public final class WidthModel {
         return known.isEmpty() ? told : known;
     }
 
-    /**
-     * An extent manager is gone with all that it had.
-     *
-     * @param em extent manager id.
-     */
+    /** An extent manager is gone with all that it had. */
     public void forget(final int em) {
         places.keySet().removeIf(place -> place.em == em);
     }
 
-    /**
-     * Widths in use.
-     *
-     * @param pool id.
-     * @param tier of it.
-     * @return segments of the extents; none: no extent is known.
-     */
+    /** Widths in use: segments of the extents; none: no extent is known. */
     public Set<Integer> inUse(final int pool, final Tier tier) {
         final Set<Integer> widths = new TreeSet<>();
         places.forEach((place, known) -> {

@@ -6,7 +6,6 @@ import java.util.List;
 /**
  * A fault in one method of the engine.
  *
- * @param name     with dashes.
  * @param law      that it breaks.
  * @param sentence that says what is wrong.
  * @param edit     of the engine.

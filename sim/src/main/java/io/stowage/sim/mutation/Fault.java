@@ -2,32 +2,16 @@ package io.stowage.sim.mutation;
 
 /** Something done wrong on purpose, and the law that it breaks. */
 public sealed interface Fault permits EngineFault, WorldFault {
-    /**
-     * What it is called on the command line and in tables.
-     *
-     * @return words with dashes.
-     */
+    /** What it is called on the command line and in tables. */
     String name();
 
-    /**
-     * What is wrong.
-     *
-     * @return one sentence.
-     */
+    /** What is wrong. */
     String sentence();
 
-    /**
-     * The law that it breaks.
-     *
-     * @return law.
-     */
+    /** The law that it breaks. */
     Law law();
 
-    /**
-     * Where it is made.
-     *
-     * @return class and method of the engine, or what stands for the world around it.
-     */
+    /** Where it is made: class and method of the engine, or what stands for the world around it. */
     String place();
 
     /**
@@ -41,7 +25,6 @@ public sealed interface Fault permits EngineFault, WorldFault {
     /**
      * The same with all checks left out that could come before the fault's own law.
      *
-     * @return a runner.
      * @throws IllegalStateException if the code is no longer what the fault was written for.
      */
     FaultyRun openForItsLawAlone();

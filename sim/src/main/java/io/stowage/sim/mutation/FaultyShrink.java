@@ -10,8 +10,6 @@ public interface FaultyShrink {
     /**
      * Runs one simulation and makes its failure small.
      *
-     * @param seed     of all that varies.
-     * @param steps    of work, before all heals.
      * @param progress is told how far it is, in one line; called often.
      * @return the small failure; empty if the simulation breaks no law.
      */

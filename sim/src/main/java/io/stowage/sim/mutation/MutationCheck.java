@@ -23,7 +23,6 @@ public final class MutationCheck {
      * Makes a check.
      *
      * @param seeds tried for a fault at most, from 1 on.
-     * @param steps of each simulation before all heals.
      * @throws IllegalArgumentException if one of them is not positive.
      */
     public MutationCheck(final int seeds, final int steps) {
@@ -35,11 +34,7 @@ public final class MutationCheck {
         this.steps = steps;
     }
 
-    /**
-     * All faults there are.
-     *
-     * @return those of the engine by law, then those of the world around it.
-     */
+    /** All faults there are: those of the engine by law, then those of the world around it. */
     public static List<Fault> faults() {
         return Stream.of(
                         SpaceFaults.all(),
@@ -61,8 +56,6 @@ public final class MutationCheck {
     /**
      * One fault.
      *
-     * @param name of it.
-     * @return the fault.
      * @throws IllegalArgumentException if there is none of this name.
      */
     public static Fault fault(final String name) {
@@ -76,7 +69,6 @@ public final class MutationCheck {
     /**
      * Checks faults, one after the other.
      *
-     * @param faults   to check.
      * @param progress is told each result as it is there.
      * @return a result for each fault, in the same order.
      * @throws IllegalStateException if an edit does not fit the engine any more, or the engine without a fault breaks a law.

@@ -12,11 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MutationResult(
         Fault fault, @Nullable Finding first, @Nullable Finding alone, int tried) {
-    /**
-     * Whether the simulator found the fault.
-     *
-     * @return false if no seed that was tried shows it.
-     */
+    /** Whether the simulator found the fault: false if no seed that was tried shows it. */
     public boolean found() {
         return first != null;
     }

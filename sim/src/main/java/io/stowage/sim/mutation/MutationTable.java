@@ -12,9 +12,6 @@ public final class MutationTable {
      * One line a fault, below a head line, and a line that sums up. {@code found by} says which check reported the fault
      * first, {@code seeds} how many it took and {@code step} where in the last of them; then the same with the
      * fault's own law alone.
-     *
-     * @param results to show.
-     * @return lines, each ended.
      */
     public static String of(final List<MutationResult> results) {
         final int width = results.stream()

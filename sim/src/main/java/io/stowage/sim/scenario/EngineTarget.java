@@ -53,7 +53,6 @@ public final class EngineTarget implements ScenarioHost {
     /**
      * Makes a fresh engine. Its log starts with the first entry or query.
      *
-     * @param limits   that size it.
      * @param verifies whether every sum is recomputed after every entry: for tests.
      */
     public EngineTarget(final Limits limits, final boolean verifies) {
@@ -63,9 +62,7 @@ public final class EngineTarget implements ScenarioHost {
     /**
      * Makes a fresh engine that decides by older rules. It cannot start again.
      *
-     * @param limits   that size it.
      * @param verifies whether every sum is recomputed after every entry: for tests.
-     * @param level    of the rules.
      */
     EngineTarget(final Limits limits, final boolean verifies, final int level) {
         this.limits = limits;
@@ -176,20 +173,12 @@ public final class EngineTarget implements ScenarioHost {
         return engine.clusterLow();
     }
 
-    /**
-     * Every entry so far.
-     *
-     * @return the log itself, to be read only.
-     */
+    /** Every entry so far: the log itself, to be read only. */
     public EntryLog log() {
         return log;
     }
 
-    /**
-     * Hash over the state.
-     *
-     * @return 64 bits.
-     */
+    /** Hash over the state: 64 bits. */
     public long stateHash() {
         return engine.stateHash();
     }

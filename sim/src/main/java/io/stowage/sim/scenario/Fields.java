@@ -30,7 +30,6 @@ final class Fields {
     /**
      * Wraps an object.
      *
-     * @param node  to read.
      * @param path  of it within the line, with a dot behind; empty for the line itself.
      * @param known names of all fields that it may have.
      */

@@ -21,12 +21,7 @@ final class FrameWriter {
         this.buffer = buffer;
     }
 
-    /**
-     * Encodes a message.
-     *
-     * @param buffer all zeros.
-     * @return length of the frame, bytes.
-     */
+    /** Encodes a message: length of the frame, bytes. */
     static int write(final SchemaMessage message, final Fields fields, final MutableDirectBuffer buffer) {
         new MessageHeaderEncoder()
                 .wrap(buffer, 0)

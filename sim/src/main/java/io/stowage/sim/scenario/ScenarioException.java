@@ -11,11 +11,7 @@ public final class ScenarioException extends RuntimeException {
         this.line = line;
     }
 
-    /**
-     * Which line of the scenario.
-     *
-     * @return from 1.
-     */
+    /** Which line of the scenario: from 1. */
     public int line() {
         return line;
     }

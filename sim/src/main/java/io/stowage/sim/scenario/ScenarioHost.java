@@ -5,14 +5,7 @@ import org.agrona.MutableDirectBuffer;
 
 /** What only an engine in this process offers a scenario: the part of the host. Called from one thread. */
 public interface ScenarioHost extends ScenarioTarget {
-    /**
-     * Starts the log otherwise than usual.
-     *
-     * @param clusterHigh high half of the cluster's UUID.
-     * @param clusterLow  low half of the cluster's UUID.
-     * @param seed        of what varies in placement.
-     * @return false if the log has begun already.
-     */
+    /** Starts the log otherwise than usual: false if the log has begun already. */
     boolean start(long clusterHigh, long clusterLow, long seed);
 
     /**
@@ -20,7 +13,6 @@ public interface ScenarioHost extends ScenarioTarget {
      *
      * @param sessionId of the sender; 0: the host itself.
      * @param frame     from offset 0.
-     * @param length    of the frame, bytes.
      * @return the reply frame; valid until the next call.
      */
     DirectBuffer exchange(long sessionId, MutableDirectBuffer frame, int length);
@@ -28,16 +20,11 @@ public interface ScenarioHost extends ScenarioTarget {
     /**
      * Appends an entry of the host, which has no reply.
      *
-     * @param frame  from offset 0.
-     * @param length of the frame, bytes.
+     * @param frame from offset 0.
      */
     void append(MutableDirectBuffer frame, int length);
 
-    /**
-     * Lets time pass without a tick of the log.
-     *
-     * @param millis how long, milliseconds.
-     */
+    /** Lets time pass without a tick of the log. */
     void pass(long millis);
 
     /**

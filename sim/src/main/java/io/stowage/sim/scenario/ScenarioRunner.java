@@ -68,11 +68,7 @@ public final class ScenarioRunner {
         exchange = new Exchange(target);
     }
 
-    /**
-     * Every command that a line may give.
-     *
-     * @return by name, the fields that it may have.
-     */
+    /** Every command that a line may give: by name, the fields that it may have. */
     public static Map<String, Set<String>> fieldsByCommand() {
         final Map<String, Set<String>> fields = new TreeMap<>();
         COMMANDS.forEach((name, command) -> fields.put(name, command.fields()));
@@ -82,8 +78,7 @@ public final class ScenarioRunner {
     /**
      * Runs all lines.
      *
-     * @param scenario to read to its end.
-     * @param replies  to write to; flushed after every line.
+     * @param replies to write to; flushed after every line.
      * @return lines that were read, empty ones included.
      * @throws IOException       if reading or writing fails.
      * @throws ScenarioException at the first line that is wrong or whose expectation does not hold.
@@ -112,7 +107,6 @@ public final class ScenarioRunner {
     /**
      * Runs the next line.
      *
-     * @param text of the line.
      * @return its reply, without a line feed; empty for an empty line.
      * @throws ScenarioException if the line is wrong or its expectation does not hold.
      */

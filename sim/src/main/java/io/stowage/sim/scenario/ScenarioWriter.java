@@ -38,7 +38,6 @@ public final class ScenarioWriter {
      * Writes a log as a scenario.
      *
      * @param log from its ClusterStart on, by growing positions; gaps between them are closed.
-     * @return one line an entry.
      * @throws IllegalArgumentException if no scenario can express an entry; {@link #canExpress} tells before.
      */
     public static List<String> write(final List<LogEntry> log) {
@@ -66,12 +65,7 @@ public final class ScenarioWriter {
         return lines;
     }
 
-    /**
-     * Which entries a scenario can express: all that follow the schema, but not frames that are cut or lie.
-     *
-     * @param log from its ClusterStart on.
-     * @return those of them, in order.
-     */
+    /** Which entries a scenario can express: all that follow the schema, but not frames that are cut or lie. */
     public static List<LogEntry> canExpress(final List<LogEntry> log) {
         final ScenarioWriter writer = new ScenarioWriter();
         return log.stream().filter(entry -> writer.line(entry).isPresent()).toList();

@@ -22,7 +22,6 @@ record SchemaBlock(String name, int length, boolean isRequired, List<SchemaField
     /**
      * Reads what the schema says.
      *
-     * @param path   of the message or group.
      * @param tokens from its first one to its last.
      */
     static SchemaBlock of(final String path, final List<Token> tokens) {

@@ -46,9 +46,7 @@ record SchemaField(
     /**
      * Reads what the schema says.
      *
-     * @param path   of the block that it stands in.
-     * @param name   of the field.
-     * @param tokens of its type.
+     * @param path of the block that it stands in.
      */
     static SchemaField of(final String path, final String name, final List<Token> tokens) {
         final Token type = tokens.getFirst();

@@ -14,11 +14,7 @@ public final class SchemaIr {
 
     private SchemaIr() {}
 
-    /**
-     * Reads the schema that is a part of this program.
-     *
-     * @return its messages, token by token.
-     */
+    /** Reads the schema that is a part of this program. */
     public static Ir read() {
         try (InputStream in = Objects.requireNonNull(MessageHeaderDecoder.class.getResourceAsStream(SCHEMA));
                 IrDecoder decoder = new IrDecoder(ByteBuffer.wrap(in.readAllBytes()))) {

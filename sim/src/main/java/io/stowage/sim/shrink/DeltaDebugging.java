@@ -16,7 +16,6 @@ final class DeltaDebugging {
      *
      * @param items of which some are needed; must fail.
      * @param fails whether a list, in the order of the items, fails; false too where no more tests are allowed.
-     * @param <T>   kind of the items.
      * @return a part of the items that fails, in their order.
      */
     static <T> List<T> reduce(final List<T> items, final Predicate<List<T>> fails) {

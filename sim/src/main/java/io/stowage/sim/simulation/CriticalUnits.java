@@ -22,7 +22,6 @@ final class CriticalUnits {
     /**
      * Finds them.
      *
-     * @param wanted          by the extent.
      * @param unit            that a chunk is part of, of which no two hold a segment of the extent; empty: the extent follows no such rule.
      * @param segmentsByChunk that each chunk which takes new ones has room for.
      */

@@ -50,7 +50,6 @@ public final class LogCheck implements AutoCloseable {
      * Checks the terms after every entry: slow, but the violation is known to the entry.
      *
      * @param log from the ClusterStart of a simulation on; gaps are closed.
-     * @return what came of it.
      */
     public static Outcome everyEntry(final List<LogEntry> log) {
         return run(log, true);
@@ -60,7 +59,6 @@ public final class LogCheck implements AutoCloseable {
      * Checks the terms at the end only.
      *
      * @param log from the ClusterStart of a simulation on; gaps are closed.
-     * @return what came of it.
      */
     public static Outcome atTheEnd(final List<LogEntry> log) {
         return run(log, false);

@@ -60,22 +60,12 @@ public final class Simulation implements AutoCloseable {
         truth = new Truth(fleet, ems, grants);
     }
 
-    /**
-     * Runs one simulation.
-     *
-     * @param options what is simulated.
-     * @return what came of it; a broken invariant is a violation in it, not an exception.
-     */
+    /** Runs one simulation: what came of it; a broken invariant is a violation in it, not an exception. */
     public static SimulationResult run(final SimulationOptions options) {
         return record(options).result();
     }
 
-    /**
-     * Runs one simulation and keeps what the engine took.
-     *
-     * @param options what is simulated.
-     * @return result and log.
-     */
+    /** Runs one simulation and keeps what the engine took. */
     public static RecordedRun record(final SimulationOptions options) {
         try (Simulation simulation = new Simulation(options)) {
             final List<String> violations = new ArrayList<>();

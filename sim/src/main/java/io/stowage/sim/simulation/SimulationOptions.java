@@ -9,10 +9,8 @@ import java.util.TreeSet;
  * @param seed    of everything that varies.
  * @param steps   of work and faults, before all heals.
  * @param chunks  storage daemons, two a node.
- * @param ems     extent managers.
  * @param mistake made on purpose.
- * @param without kinds of faults that never happen, by the names under which they are counted; nothing else changes what
- *                the seed makes of it.
+ * @param without kinds of faults that never happen, by the names under which they are counted; nothing else changes what the seed makes of it.
  */
 public record SimulationOptions(long seed, int steps, int chunks, int ems, Mistake mistake, Set<String> without) {
     /** Chunks of a small cluster. */
@@ -37,44 +35,22 @@ public record SimulationOptions(long seed, int steps, int chunks, int ems, Mista
         without = Set.copyOf(without);
     }
 
-    /**
-     * A small cluster: 10 chunks, 3 extent managers, no mistake, all kinds of faults.
-     *
-     * @param seed  of everything that varies.
-     * @param steps of work and faults.
-     * @return options.
-     */
+    /** A small cluster: 10 chunks, 3 extent managers, no mistake, all kinds of faults. */
     public static SimulationOptions of(final long seed, final int steps) {
         return new SimulationOptions(seed, steps, CHUNKS, EMS, Mistake.NONE, Set.of());
     }
 
-    /**
-     * The same with a mistake.
-     *
-     * @param made on purpose.
-     * @return a copy.
-     */
+    /** The same with a mistake. */
     public SimulationOptions with(final Mistake made) {
         return new SimulationOptions(seed, steps, chunks, ems, made, without);
     }
 
-    /**
-     * The same, longer or shorter.
-     *
-     * @param count of work and faults.
-     * @return a copy.
-     */
+    /** The same, longer or shorter. */
     public SimulationOptions withSteps(final int count) {
         return new SimulationOptions(seed, count, chunks, ems, mistake, without);
     }
 
-    /**
-     * The same with another fleet.
-     *
-     * @param chunkCount storage daemons.
-     * @param emCount    extent managers.
-     * @return a copy.
-     */
+    /** The same with another fleet. */
     public SimulationOptions withFleet(final int chunkCount, final int emCount) {
         return new SimulationOptions(seed, steps, chunkCount, emCount, mistake, without);
     }
@@ -83,7 +59,6 @@ public record SimulationOptions(long seed, int steps, int chunks, int ems, Mista
      * The same without one more kind of fault.
      *
      * @param kind as it is counted in {@link SimulationResult#faults()}.
-     * @return a copy.
      */
     public SimulationOptions without(final String kind) {
         final Set<String> more = new TreeSet<>(without);

@@ -8,8 +8,6 @@ import java.util.Map;
 /**
  * Where engine and model disagree on the space of a chunk.
  *
- * @param chunk    id.
- * @param tier     of it.
  * @param expected by the model, bytes by the name of the term in a space view: those that differ.
  */
 public record SpaceDifference(int chunk, Tier tier, Map<String, Long> expected) {

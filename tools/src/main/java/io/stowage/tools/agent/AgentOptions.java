@@ -54,12 +54,7 @@ public final class AgentOptions {
     /** Made by picocli. */
     public AgentOptions() {}
 
-    /**
-     * The configuration with these options on top.
-     *
-     * @param settings of file and environment.
-     * @return settings.
-     */
+    /** The configuration with these options on top. */
     Settings over(final Settings settings) {
         final Map<Key, @Nullable String> told = new EnumMap<>(Key.class);
         told.put(Key.AGENT_CHUNKS, chunks == null ? null : chunks.toString());

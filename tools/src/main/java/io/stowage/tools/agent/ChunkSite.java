@@ -15,31 +15,18 @@ public record ChunkSite(int port, Path directory, long capacityBytes, int chunk,
     /**
      * A chunk on whose disk nothing is written yet.
      *
-     * @param port          at which it is reached.
-     * @param directory     on the disk that it offers.
      * @param capacityBytes that it promised last; 0: nothing yet.
      */
     public ChunkSite(final int port, final Path directory, final long capacityBytes) {
         this(port, directory, capacityBytes, 0, "");
     }
 
-    /**
-     * The same with another promise.
-     *
-     * @param bytes promised.
-     * @return a copy.
-     */
+    /** The same with another promise. */
     public ChunkSite withCapacity(final long bytes) {
         return new ChunkSite(port, directory, bytes, chunk, mountPoint);
     }
 
-    /**
-     * The same on a disk that carries its identity.
-     *
-     * @param id    of the chunk.
-     * @param where the disk is mounted.
-     * @return a copy.
-     */
+    /** The same on a disk that carries its identity. */
     ChunkSite marked(final int id, final String where) {
         return new ChunkSite(port, directory, capacityBytes, id, where);
     }

@@ -1,6 +1,4 @@
-/**
- * A storage node's agent, and up, which is a server and an agent in one: measures file systems, keeps chunks alive.
- */
+/** A storage node's agent, and up, which is a server and an agent in one: measures file systems, keeps chunks alive. */
 @NullMarked
 package io.stowage.tools.agent;
 

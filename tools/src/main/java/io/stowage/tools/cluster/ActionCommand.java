@@ -18,10 +18,8 @@ public abstract class ActionCommand extends ClientCommand {
     /**
      * Tells how it ended.
      *
-     * @param outcome of the command.
-     * @param done    one line for people, of what was done.
-     * @param more    names and values for programs, beside result and position.
-     * @return exit status.
+     * @param done one line for people, of what was done.
+     * @param more names and values for programs, beside result and position.
      * @throws ToolException if it was refused.
      */
     protected final int tell(final Outcome outcome, final String done, final Object... more) {

@@ -38,37 +38,20 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Refuses wrong arguments before anybody is spoken to. */
     protected void check() {}
 
-    /**
-     * Does what the command is for.
-     *
-     * @param operator connected.
-     * @return exit status.
-     */
+    /** Does what the command is for. */
     protected abstract int run(BlockingOperator operator);
 
-    /**
-     * The way to the server, while the command runs.
-     *
-     * @return open.
-     */
+    /** The way to the server, while the command runs. */
     protected final ServerConnection connection() {
         return Objects.requireNonNull(opened, "the command does not run");
     }
 
-    /**
-     * The command line of this command.
-     *
-     * @return its model.
-     */
+    /** The command line of this command. */
     protected final CommandSpec spec() {
         return spec;
     }
 
-    /**
-     * Who to speak to.
-     *
-     * @return the terminal.
-     */
+    /** Who to speak to. */
     protected final Terminal terminal() {
         return Stowage.of(spec).terminal();
     }

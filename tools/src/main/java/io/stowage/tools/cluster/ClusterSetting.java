@@ -32,7 +32,6 @@ public final class ClusterSetting {
      * A key that a person wrote.
      *
      * @param name as in {@code HIGH_WATER_PPM} or {@code high-water-ppm}.
-     * @return the key.
      * @throws IllegalArgumentException if there is none; names the nearest.
      */
     public static ConfigKey key(final String name) {
@@ -69,8 +68,6 @@ public final class ClusterSetting {
     /**
      * A value for people, exact: {@link #value} reads it back.
      *
-     * @param key   it belongs to.
-     * @param value in the unit of the key.
      * @return as in {@code 85 %}.
      */
     public static String text(final ConfigKey key, final long value) {
@@ -103,9 +100,7 @@ public final class ClusterSetting {
     /**
      * A value that a person wrote.
      *
-     * @param key  it belongs to.
      * @param text as in {@code 85%}, {@code 256MiB} or {@code 15s}.
-     * @return in the unit of the key.
      * @throws IllegalArgumentException if it is none; says how to write one.
      */
     public static long value(final ConfigKey key, final String text) {
@@ -133,8 +128,6 @@ public final class ClusterSetting {
     /**
      * What was probably meant by a value that is far below the usual, for want of a unit.
      *
-     * @param key  it belongs to.
-     * @param text that was read.
      * @return as in {@code 85 %}; empty where nothing is to be doubted.
      */
     static String likelier(final ConfigKey key, final String text) {

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * One whom a finding concerns.
  *
  * @param kind   as in {@code chunk}.
- * @param id     of it.
  * @param name   as people call it.
  * @param detail what is wrong there; empty: what the finding says.
  */

@@ -23,7 +23,6 @@ public final class HeadroomWords {
     /**
      * Two lines or three, under the heads of the status; with the pool and tier where there are several.
      *
-     * @param row         of the pool.
      * @param loss        the worst one; null: the server is too old to tell.
      * @param isOneOfMany whether there are other pools or tiers.
      * @param isMore      whether something is lost or silent already.
@@ -59,14 +58,7 @@ public final class HeadroomWords {
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
-    /**
-     * Why a pool takes no more new data though it has room, and what helps.
-     *
-     * @param operator to ask for its figures.
-     * @param pool     id.
-     * @param tier     of the data.
-     * @return clauses that go on after what is left.
-     */
+    /** Why a pool takes no more new data though it has room, and what helps: clauses that go on after what is left. */
     public static String refusal(final BlockingOperator operator, final int pool, final Tier tier) {
         final List<LossRow> losses = operator.worstLosses();
         final Fleet fleet = Fleet.of(operator);

@@ -20,11 +20,6 @@ public abstract class ListCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /**
-     * What to show.
-     *
-     * @param operator connected.
-     * @return a page.
-     */
+    /** What to show. */
     protected abstract Page page(BlockingOperator operator);
 }

@@ -16,12 +16,7 @@ public record Named(String text, OptionalInt id) {
     /** Of a parameter that was not given. */
     public static final Named NONE = new Named("", OptionalInt.of(0));
 
-    /**
-     * Reads a name.
-     *
-     * @param written by a person.
-     * @return not looked up yet.
-     */
+    /** Reads a name. */
     public static Named read(final String written) {
         final String text = written.strip();
         if (text.matches("[0-9]+([;|/\\s]+[0-9]+)+")) {
@@ -40,23 +35,12 @@ public record Named(String text, OptionalInt id) {
         }
     }
 
-    /**
-     * Finds a chunk.
-     *
-     * @param operator to ask.
-     * @return its id.
-     */
+    /** Finds a chunk. */
     public int chunk(final BlockingOperator operator) {
         return id.orElseGet(() -> Fleet.of(operator).chunk(text).chunk());
     }
 
-    /**
-     * Finds chunks.
-     *
-     * @param named    all of them.
-     * @param operator to ask.
-     * @return their ids.
-     */
+    /** Finds chunks. */
     public static List<Integer> chunks(final List<Named> named, final BlockingOperator operator) {
         if (named.stream().allMatch(each -> each.id.isPresent())) {
             return named.stream().map(each -> each.id.orElseThrow()).toList();
@@ -73,12 +57,7 @@ public record Named(String text, OptionalInt id) {
                 new Fleet(List.of(), operator.nodes(), List.of()).node(text).node());
     }
 
-    /**
-     * Finds a pool.
-     *
-     * @param operator to ask.
-     * @return its id.
-     */
+    /** Finds a pool. */
     public int pool(final BlockingOperator operator) {
         // A pool may be called 2024.
         return text.isEmpty()

@@ -17,17 +17,15 @@ import java.util.stream.Collectors;
 /**
  * What a diagnosis is made of.
  *
- * @param status            of the cluster.
- * @param clockApartMs      how far its time is from this machine's, at least.
- * @param headroom          of each tier of each pool.
- * @param losses            the worst one of each; none where the server is too old to tell.
- * @param silent            chunks.
- * @param emsThatOweReports ids.
- * @param troubles          that chunks and extent managers cannot settle by themselves.
- * @param members           as they answer themselves; none of a server that stands alone.
- * @param steering          with what the network is like.
- * @param recovery          of each extent manager.
- * @param fleet             with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
+ * @param status       of the cluster.
+ * @param clockApartMs how far its time is from this machine's, at least.
+ * @param headroom     of each tier of each pool.
+ * @param losses       the worst one of each; none where the server is too old to tell.
+ * @param troubles     that chunks and extent managers cannot settle by themselves.
+ * @param members      as they answer themselves; none of a server that stands alone.
+ * @param steering     with what the network is like.
+ * @param recovery     of each extent manager.
+ * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 record Observation(
         ClusterStatus status,

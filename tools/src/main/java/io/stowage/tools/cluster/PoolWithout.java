@@ -41,13 +41,7 @@ final class PoolWithout {
                 .toList();
     }
 
-    /**
-     * What the removal of a chunk would put an end to.
-     *
-     * @param operator to ask.
-     * @param chunk    id.
-     * @return a clause for each tier that would take no new data any more.
-     */
+    /** What the removal of a chunk would put an end to: a clause for each tier that would take no new data any more. */
     static List<String> warnings(final BlockingOperator operator, final int chunk) {
         if (operator.rules().level() < RulesLevel.V0_3) {
             return List.of();

@@ -20,7 +20,6 @@ import java.util.function.ToLongFunction;
  * @param ems      what each extent manager misses.
  * @param steering with what runs.
  * @param slots    that all living chunks have.
- * @param held     of these.
  */
 record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long held) {
     /** Beyond the bound that all slots set where none is ever idle: what it took in the worst of the scenarios that are measured. */

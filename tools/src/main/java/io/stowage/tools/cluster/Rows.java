@@ -123,12 +123,7 @@ public final class Rows {
                 "maintenanceUntil", n.maintenanceUntilMs());
     }
 
-    /**
-     * A chunk.
-     *
-     * @param c row.
-     * @return its members.
-     */
+    /** A chunk. */
     public static Map<String, @Nullable Object> chunk(final ChunkRow c) {
         return Json.object(
                 "chunk", c.chunk(),
@@ -200,12 +195,7 @@ public final class Rows {
                 "versions", e.versions());
     }
 
-    /**
-     * Open reservations of one space version.
-     *
-     * @param r row.
-     * @return its members.
-     */
+    /** Open reservations of one space version. */
     public static Map<String, @Nullable Object> reservation(final ReservationRow r) {
         return Json.object(
                 "version", r.version(),

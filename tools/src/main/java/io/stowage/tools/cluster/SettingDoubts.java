@@ -24,9 +24,6 @@ final class SettingDoubts {
     /**
      * Looks at a value that was just set.
      *
-     * @param key      that was set.
-     * @param text     as it was written.
-     * @param value    as it was read.
      * @param operator to ask for what the cluster holds.
      * @return a clause for each doubt; none where there is nothing to say.
      */

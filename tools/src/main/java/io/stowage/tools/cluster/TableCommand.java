@@ -19,11 +19,6 @@ public abstract class TableCommand extends ListCommand {
         return chosen.apply(listing(operator));
     }
 
-    /**
-     * What there is.
-     *
-     * @param operator connected.
-     * @return all rows.
-     */
+    /** What there is. */
     protected abstract Listing<?> listing(BlockingOperator operator);
 }

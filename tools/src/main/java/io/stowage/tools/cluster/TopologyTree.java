@@ -65,10 +65,7 @@ final class TopologyTree {
     /**
      * Draws a tree.
      *
-     * @param leaves of it.
-     * @param depth  down to which it is drawn.
-     * @param order  of what stands below the same place.
-     * @return a line for each place.
+     * @param order of what stands below the same place.
      */
     static List<Branch> of(final List<Leaf> leaves, final Depth depth, final UnaryOperator<List<Branch>> order) {
         final TopologyTree tree = new TopologyTree(depth, order);

@@ -15,12 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What some chunks have and hold together.
  *
- * @param chunks               how many.
- * @param capacityBytes        of the capacity tier.
- * @param capacityAllocated    of these.
- * @param performanceBytes     of the performance tier.
- * @param performanceAllocated of these.
- * @param states               chunks by each word of their states.
+ * @param capacityBytes    of the capacity tier.
+ * @param performanceBytes of the performance tier.
+ * @param states           chunks by each word of their states.
  */
 record Usage(
         int chunks,

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * What would become of the worst loss of a pool.
  *
  * @param room  of the pool.
- * @param loss  figures.
  * @param fleet with the names, where not all can be rebuilt.
  */
 record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {

@@ -1,6 +1,4 @@
-/**
- * Looking at a cluster and changing it: status, nodes, chunks, extent managers, pools, topology, configuration.
- */
+/** Looking at a cluster and changing it: status, nodes, chunks, extent managers, pools, topology, configuration. */
 @NullMarked
 package io.stowage.tools.cluster;
 

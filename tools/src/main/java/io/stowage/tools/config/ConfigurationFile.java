@@ -13,7 +13,6 @@ public final class ConfigurationFile {
      * Writes all keys.
      *
      * @param values of the keys that are set; the others are commented out at their defaults.
-     * @return the file.
      */
     public static String text(final Map<Key, String> values) {
         final Map<Key, String> left = new HashMap<>(values);

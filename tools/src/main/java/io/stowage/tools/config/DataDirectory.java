@@ -38,11 +38,7 @@ public final class DataDirectory {
     /** Made by picocli. */
     public DataDirectory() {}
 
-    /**
-     * The directory, whether it is there or not. Links are followed, so that everybody means the same one.
-     *
-     * @return absolute path.
-     */
+    /** The directory, whether it is there or not. Links are followed, so that everybody means the same one. */
     public Path path() {
         final Path path = (told == null ? defaultPath() : told).toAbsolutePath().normalize();
         try {
@@ -55,8 +51,6 @@ public final class DataDirectory {
     /**
      * The directory, or where it holds nothing but the members of a cluster, that of one of them: its configuration names all. For
      * commands that speak to the cluster.
-     *
-     * @return absolute path.
      */
     public Path ofServerOrMember() {
         final Path path = path();
@@ -87,11 +81,7 @@ public final class DataDirectory {
         }
     }
 
-    /**
-     * The directory, created if it is not there.
-     *
-     * @return absolute path.
-     */
+    /** The directory, created if it is not there. */
     public Path create() {
         final Path path = path();
         try {
@@ -105,11 +95,7 @@ public final class DataDirectory {
         }
     }
 
-    /**
-     * The configuration file.
-     *
-     * @return the one that was told, or that of the directory if it is there; null for none.
-     */
+    /** The configuration file: the one that was told, or that of the directory if it is there; null for none. */
     public @Nullable Path configurationFile() {
         return configurationFile(path());
     }

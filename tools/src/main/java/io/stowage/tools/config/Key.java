@@ -428,56 +428,32 @@ public enum Key {
         private Limit() {}
     }
 
-    /**
-     * Where it stands in the file.
-     *
-     * @return as in {@code server.endpoint}.
-     */
+    /** Where it stands in the file: as in {@code server.endpoint}. */
     public String path() {
         return path;
     }
 
-    /**
-     * What its value is.
-     *
-     * @return kind.
-     */
+    /** What its value is. */
     public Kind kind() {
         return kind;
     }
 
-    /**
-     * Its value where nobody says another.
-     *
-     * @return as it stands in the file, without quotes.
-     */
+    /** Its value where nobody says another: as it stands in the file, without quotes. */
     public String defaultText() {
         return defaultText;
     }
 
-    /**
-     * What it means.
-     *
-     * @return sentences.
-     */
+    /** What it means. */
     public String meaning() {
         return meaning;
     }
 
-    /**
-     * The environment variable that sets it.
-     *
-     * @return as in {@code STOWAGE_SERVER_ENDPOINT}.
-     */
+    /** The environment variable that sets it: as in {@code STOWAGE_SERVER_ENDPOINT}. */
     public String variable() {
         return "STOWAGE_" + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 
-    /**
-     * All paths.
-     *
-     * @return in order.
-     */
+    /** All paths. */
     public static List<String> paths() {
         return Stream.of(values()).map(Key::path).toList();
     }
@@ -486,7 +462,6 @@ public enum Key {
      * Finds a key.
      *
      * @param path as in {@code server.endpoint}.
-     * @return the key, if there is one.
      */
     public static Optional<Key> ofPath(final String path) {
         return Stream.of(values()).filter(key -> key.path.equals(path)).findFirst();

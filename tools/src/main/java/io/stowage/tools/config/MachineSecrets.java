@@ -30,31 +30,17 @@ public enum MachineSecrets {
         this.role = role;
     }
 
-    /**
-     * What the machine is, as its file's name ends.
-     *
-     * @return like {@code agent}.
-     */
+    /** What the machine is, as its file's name ends: like {@code agent}. */
     public String machine() {
         return machine;
     }
 
-    /**
-     * Where its file stands.
-     *
-     * @param folder that 'stowage init' wrote.
-     * @return path, whether it is there or not.
-     */
+    /** Where its file stands: path, whether it is there or not. */
     public Path in(final Path folder) {
         return folder.resolve("secrets." + machine);
     }
 
-    /**
-     * Those files that are there already, and would be in the way.
-     *
-     * @param folder to be written.
-     * @return paths.
-     */
+    /** Those files that are there already, and would be in the way. */
     public static List<Path> existing(final Path folder) {
         final List<Path> found = new ArrayList<>();
         for (final MachineSecrets each : values()) {
@@ -65,12 +51,7 @@ public enum MachineSecrets {
         return found;
     }
 
-    /**
-     * Writes the files of all kinds of machines.
-     *
-     * @param folder  to write them into.
-     * @param secrets of the servers.
-     */
+    /** Writes the files of all kinds of machines. */
     public static void write(final Path folder, final Secrets secrets) {
         for (final MachineSecrets each : values()) {
             SecretsFile.write(each.in(folder), secrets.only(each.role));

@@ -10,7 +10,6 @@ public final class NearestName {
     /**
      * The nearest name.
      *
-     * @param name  that is not known.
      * @param known names, at least one.
      * @return the one with the fewest letters to change.
      */
@@ -20,25 +19,13 @@ public final class NearestName {
                 .orElseThrow();
     }
 
-    /**
-     * The nearest name, if it is near enough to be meant.
-     *
-     * @param name  that is not known.
-     * @param known names.
-     * @return empty where none is.
-     */
+    /** The nearest name, if it is near enough to be meant: empty where none is. */
     public static String near(final String name, final List<String> known) {
         final String nearest = known.isEmpty() ? "" : of(name, known);
         return nearest.isEmpty() || distance(name, nearest) > Math.max(1, name.length() / 2) ? "" : nearest;
     }
 
-    /**
-     * How far two names are apart (Levenshtein).
-     *
-     * @param from one name.
-     * @param to   the other.
-     * @return the least number of letters to insert, delete or replace.
-     */
+    /** How far two names are apart (Levenshtein): the least number of letters to insert, delete or replace. */
     public static int distance(final String from, final String to) {
         int[] previous = new int[to.length() + 1];
         int[] current = new int[to.length() + 1];

@@ -58,8 +58,6 @@ public enum Quantity {
     /**
      * Reads a figure.
      *
-     * @param text as a person wrote it.
-     * @return in the unit of the constant.
      * @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it', and says how to write one.
      */
     public long read(final String text) {
@@ -69,9 +67,6 @@ public enum Quantity {
     /**
      * Reads a figure.
      *
-     * @param text as a person wrote it.
-     * @param unit of a figure without one.
-     * @return in the unit of the constant.
      * @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it', and says how to write one.
      */
     public long read(final String text, final String unit) {
@@ -137,11 +132,7 @@ public enum Quantity {
         }
     }
 
-    /**
-     * How a person writes one.
-     *
-     * @return as in {@code a share; write it like 85%}.
-     */
+    /** How a person writes one: as in {@code a share; write it like 85%}. */
     public String form() {
         return form;
     }
@@ -153,7 +144,6 @@ public enum Quantity {
     /**
      * What a person may have meant who wrote a figure without a unit that is far below the usual.
      *
-     * @param text  that can be read.
      * @param usual value, in the unit of the constant; 0: there is none.
      * @return the figure with the likely unit, as in {@code 85 %}; empty where nothing is to be doubted.
      */

@@ -46,9 +46,7 @@ public final class Settings {
     /**
      * Reads all sources.
      *
-     * @param file      to be read; null: none.
-     * @param overrides of the command line, by path.
-     * @return the settings.
+     * @param file to be read; null: none.
      * @throws ToolException if the file cannot be read, or a key is not known anywhere.
      */
     public static Settings load(final @Nullable Path file, final Map<String, String> overrides) {
@@ -58,10 +56,8 @@ public final class Settings {
     /**
      * Reads all sources, and a file that counts more than all but the command line.
      *
-     * @param left      by a server in its directory: what it really runs with; null: none.
-     * @param file      to be read; null: none.
-     * @param overrides of the command line, by path.
-     * @return the settings.
+     * @param left by a server in its directory: what it really runs with; null: none.
+     * @param file to be read; null: none.
      * @throws ToolException if a file cannot be read, or a key is not known anywhere.
      */
     public static Settings load(
@@ -103,7 +99,6 @@ public final class Settings {
      * The same with values that options of a command told.
      *
      * @param told value or null for each key; null leaves it as it is.
-     * @return the settings.
      */
     public Settings with(final Map<Key, @Nullable String> told) {
         final Map<Key, Setting> all = new EnumMap<>(byKey);
@@ -115,12 +110,7 @@ public final class Settings {
         return new Settings(all);
     }
 
-    /**
-     * A text.
-     *
-     * @param key of kind TEXT.
-     * @return its value.
-     */
+    /** A text. */
     public String string(final Key key) {
         if (setting(key).value instanceof String text) {
             return text;
@@ -128,12 +118,7 @@ public final class Settings {
         throw bad(key, "it is a list");
     }
 
-    /**
-     * A whole number.
-     *
-     * @param key of kind COUNT.
-     * @return its value.
-     */
+    /** A whole number. */
     public int count(final Key key) {
         final long count = read(key, Quantity.COUNT::read);
         if (count > Integer.MAX_VALUE) {
@@ -142,22 +127,12 @@ public final class Settings {
         return (int) count;
     }
 
-    /**
-     * A size.
-     *
-     * @param key of kind SIZE.
-     * @return bytes.
-     */
+    /** A size, bytes. */
     public long bytes(final Key key) {
         return read(key, Quantity.SIZE::read);
     }
 
-    /**
-     * A size that fits a number of 32 bits.
-     *
-     * @param key of kind SIZE.
-     * @return bytes.
-     */
+    /** A size that fits a number of 32 bits, bytes. */
     public int smallBytes(final Key key) {
         final long bytes = bytes(key);
         if (bytes > Integer.MAX_VALUE) {
@@ -166,22 +141,12 @@ public final class Settings {
         return (int) bytes;
     }
 
-    /**
-     * A time.
-     *
-     * @param key of kind DURATION.
-     * @return nanoseconds.
-     */
+    /** A time, nanoseconds. */
     public long nanos(final Key key) {
         return read(key, Quantity.TIME::read);
     }
 
-    /**
-     * Whether something is so.
-     *
-     * @param key of kind TRUTH.
-     * @return its value.
-     */
+    /** Whether something is so. */
     public boolean isTrue(final Key key) {
         return switch (string(key).toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
@@ -190,12 +155,7 @@ public final class Settings {
         };
     }
 
-    /**
-     * Texts.
-     *
-     * @param key of kind LIST.
-     * @return its values.
-     */
+    /** Texts. */
     public List<String> list(final Key key) {
         if (setting(key).value instanceof List<?> list) {
             return list.stream().map(String::valueOf).toList();
@@ -203,14 +163,7 @@ public final class Settings {
         return read(key, Typed::list);
     }
 
-    /**
-     * One of the constants of an enum, whatever its case.
-     *
-     * @param key    of kind TEXT.
-     * @param values allowed.
-     * @param <E>    the enum.
-     * @return the constant.
-     */
+    /** One of the constants of an enum, whatever its case. */
     public <E extends Enum<E>> E constant(final Key key, final E[] values) {
         final String text = string(key).toUpperCase(Locale.ROOT).replace('-', '_');
         return Stream.of(values)
@@ -226,41 +179,22 @@ public final class Settings {
                                                 .toList())));
     }
 
-    /**
-     * Whether anybody has told a value.
-     *
-     * @param key any.
-     * @return false where it is the default.
-     */
+    /** Whether anybody has told a value: false where it is the default. */
     public boolean isTold(final Key key) {
         return !setting(key).source.equals(DEFAULT);
     }
 
-    /**
-     * Where a value came from.
-     *
-     * @param key any.
-     * @return as in {@code default} or {@code environment STOWAGE_SERVER_ENDPOINT}.
-     */
+    /** Where a value came from: as in {@code default} or {@code environment STOWAGE_SERVER_ENDPOINT}. */
     public String source(final Key key) {
         return setting(key).source;
     }
 
-    /**
-     * A value for people.
-     *
-     * @param key any.
-     * @return as it would stand in the file.
-     */
+    /** A value for people: as it would stand in the file. */
     public String text(final Key key) {
         return setting(key).value.toString();
     }
 
-    /**
-     * Sizes and times that were told without a unit, and can hardly be meant so.
-     *
-     * @return a clause for each.
-     */
+    /** Sizes and times that were told without a unit, and can hardly be meant so. */
     public List<String> doubts() {
         return Stream.of(Key.values())
                 .filter(key -> !likelier(key).isEmpty())
@@ -278,13 +212,7 @@ public final class Settings {
         };
     }
 
-    /**
-     * Complains about a value.
-     *
-     * @param key of the value.
-     * @param why one clause.
-     * @return to be thrown.
-     */
+    /** Complains about a value. */
     public ToolException bad(final Key key, final String why) {
         return new ToolException(
                 "the value '" + text(key) + "' of " + key.path() + " (" + source(key) + ") cannot be used: " + why);

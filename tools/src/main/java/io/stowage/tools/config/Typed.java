@@ -14,12 +14,7 @@ public final class Typed {
 
     private Typed() {}
 
-    /**
-     * A value without them.
-     *
-     * @param text as a person wrote it.
-     * @return what is meant.
-     */
+    /** A value without them. */
     public static String value(final String text) {
         return ENDS.matcher(text).replaceAll("");
     }

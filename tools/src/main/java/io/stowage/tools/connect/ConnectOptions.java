@@ -61,20 +61,12 @@ public final class ConnectOptions {
     /** Made by picocli. */
     public ConnectOptions() {}
 
-    /**
-     * Where the data of this machine's server is.
-     *
-     * @return the option.
-     */
+    /** Where the data of this machine's server is. */
     public DataDirectory directory() {
         return directory;
     }
 
-    /**
-     * How long to wait.
-     *
-     * @return nanoseconds.
-     */
+    /** How long to wait, nanoseconds. */
     public long timeoutNs() {
         if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
             throw new ParameterException(
@@ -84,11 +76,7 @@ public final class ConnectOptions {
         return (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1));
     }
 
-    /**
-     * Reaches the server.
-     *
-     * @return its media driver and channel; to be closed.
-     */
+    /** Reaches the server: its media driver and channel; to be closed. */
     public ServerConnection open() {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
@@ -97,21 +85,12 @@ public final class ConnectOptions {
         return ServerConnection.open(target(path, settings), timeoutNs, secrets(path, settings), clusterId);
     }
 
-    /**
-     * Whether a server was named, for commands that also work without one.
-     *
-     * @return true with {@code --connect}.
-     */
+    /** Whether a server was named, for commands that also work without one: true with {@code --connect}. */
     public boolean isTold() {
         return connect != null;
     }
 
-    /**
-     * Reaches the server as an operator.
-     *
-     * @param connection open.
-     * @return connected.
-     */
+    /** Reaches the server as an operator. */
     public BlockingOperator operator(final ServerConnection connection) {
         final SessionContext session = connection.newSession(Role.OPERATOR);
         try {

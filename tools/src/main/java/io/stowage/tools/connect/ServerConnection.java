@@ -80,13 +80,7 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * Reaches a server of this process.
-     *
-     * @param server    running.
-     * @param timeoutNs for sessions.
-     * @return its media driver and channel; to be closed before the server.
-     */
+    /** Reaches a server of this process: its media driver and channel; to be closed before the server. */
     public static ServerConnection of(final StandaloneServer server, final long timeoutNs) {
         final Path directory = server.context().directory();
         final Target target =
@@ -95,14 +89,7 @@ public final class ServerConnection implements AutoCloseable {
                 target, timeoutNs, ClientSecrets.of(server.context().sessions().secrets()), server.clusterId());
     }
 
-    /**
-     * Reaches a cluster by its members.
-     *
-     * @param members   as configured.
-     * @param timeoutNs for sessions.
-     * @param secrets   with that of whoever speaks.
-     * @return a media driver of its own; to be closed.
-     */
+    /** Reaches a cluster by its members: a media driver of its own; to be closed. */
     public static ServerConnection toMembers(
             final MemberEndpoints members, final long timeoutNs, final Secrets secrets) {
         final String channel = "cluster:" + members.ingressEndpoints();
@@ -112,8 +99,7 @@ public final class ServerConnection implements AutoCloseable {
     /**
      * Asks every member of a cluster whom it follows, without a secret.
      *
-     * @param channel that names the members.
-     * @param hosts   by member, where the member list has it; none or empty: where its name leads.
+     * @param hosts by member, where the member list has it; none or empty: where its name leads.
      * @return a row for each member.
      */
     public static List<MemberAnswer> rollCall(final String channel, final Map<Integer, String> hosts) {
@@ -134,12 +120,7 @@ public final class ServerConnection implements AutoCloseable {
         return RollCall.ask(newSession(Role.OPERATOR).connectTimeoutNs(ROLL_CALL_NS), hosts);
     }
 
-    /**
-     * Settings of a new session.
-     *
-     * @param role who speaks.
-     * @return not concluded.
-     */
+    /** Settings of a new session. */
     public SessionContext newSession(final Role role) {
         final SessionContext session = new SessionContext()
                 .aeron(aeron)
@@ -156,38 +137,23 @@ public final class ServerConnection implements AutoCloseable {
     /**
      * Ways on which a chunk reaches the server, the best first: in datagrams, which cost it next to nothing, and by a stream of its own, which servers
      * of version 0.1 need.
-     *
-     * @return channels.
      */
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();
         return datagrams == null ? List.of(target.channel()) : List.of(datagrams, target.channel());
     }
 
-    /**
-     * The server's name for people.
-     *
-     * @return as in {@code localhost:5707}.
-     */
+    /** The server's name for people: as in {@code localhost:5707}. */
     public String serverName() {
         return target.name();
     }
 
-    /**
-     * Whether the server runs on this machine.
-     *
-     * @return true over shared memory or loopback.
-     */
+    /** Whether the server runs on this machine: true over shared memory or loopback. */
     public boolean isToThisMachine() {
         return target.aeronDirectory() != null || target.isLoopback();
     }
 
-    /**
-     * Says which server did not answer, or refused.
-     *
-     * @param failure of the client.
-     * @return to be thrown.
-     */
+    /** Says which server did not answer, or refused. */
     public ToolException explain(final StowageException failure) {
         final String message = failure.result() == ResultCode.NULL_VAL
                 ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)

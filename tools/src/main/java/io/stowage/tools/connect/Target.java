@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a server is.
  *
- * @param channel         Aeron channel on which it listens, or the members of a cluster.
- * @param aeronDirectory  of the media driver to use; null: one of our own is needed.
- * @param name            for people.
- * @param directory       data directory of the server, where it is on this machine.
+ * @param channel        Aeron channel on which it listens, or the members of a cluster.
+ * @param aeronDirectory of the media driver to use; null: one of our own is needed.
+ * @param directory      data directory of the server, where it is on this machine.
  */
 record Target(String channel, @Nullable String aeronDirectory, String name, Path directory) {
     private static final String IPC = "ipc";

@@ -1,6 +1,4 @@
-/**
- * How a command reaches a server: options, media driver, secret, session. Used by all commands that speak to one.
- */
+/** How a command reaches a server: options, media driver, secret, session. Used by all commands that speak to one. */
 @NullMarked
 package io.stowage.tools.connect;
 

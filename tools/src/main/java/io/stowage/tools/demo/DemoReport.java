@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What came out.
  *
- * @param allocations          extents granted.
  * @param allocationsPerSecond while the fleet was at work.
  * @param p50Ns                round trip of an allocation.
  * @param p99Ns                round trip of an allocation.
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param refused              requests refused, for want of space mostly.
  * @param overcommitted        chunks and tiers that were ever seen above their limit.
  * @param underCounted         chunks and tiers that were ever seen below the truth.
- * @param journalBytes         log written.
  * @param stateHash            of the server when it stopped.
  * @param replayMatches        whether a replay of the journal gives the same state.
  * @param commands             in the log.

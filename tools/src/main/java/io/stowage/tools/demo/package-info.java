@@ -1,6 +1,4 @@
-/**
- * A generated fleet of real clients against an embedded server, with an oracle that knows the truth.
- */
+/** A generated fleet of real clients against an embedded server, with an oracle that knows the truth. */
 @NullMarked
 package io.stowage.tools.demo;
 

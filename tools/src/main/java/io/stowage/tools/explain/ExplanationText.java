@@ -41,10 +41,8 @@ final class ExplanationText {
     /**
      * The page.
      *
-     * @param explanation of a request.
-     * @param number      of the item that is told in full, from 0.
-     * @param extent      of it that is told in full, from 0; {@link #NO_EXTENT}: the usual one.
-     * @param ways        out, of a refused item.
+     * @param number of the item that is told in full, from 0.
+     * @param extent of it that is told in full, from 0; {@link #NO_EXTENT}: the usual one.
      */
     static String of(
             final Explanation explanation, final int number, final long extent, final List<WaysOut.WayOut> ways) {

@@ -39,7 +39,6 @@ final class History {
      * A reservation, and the state right before it.
      *
      * @param engine with everything before the entry applied; to be closed.
-     * @param entry  that reserves.
      */
     record Moment(Engine engine, JournalEntry entry) implements AutoCloseable {
         @Override

@@ -10,10 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A reservation as it stands in a journal, before anything is known of how it ended.
  *
- * @param position     of it.
  * @param timestampMs  of its batch.
  * @param em           extent manager that asks.
- * @param version      space version.
  * @param isReposition whether segments are to be rebuilt or moved.
  * @param items        that are asked for.
  */

@@ -33,13 +33,7 @@ public final class UnusableChunks {
     /** None so far. */
     public UnusableChunks() {}
 
-    /**
-     * Counts a chunk that is not in use, not healthy or isolated.
-     *
-     * @param adminState    what the operator wants.
-     * @param health        what is known of it.
-     * @param isMaintenance whether its node is in maintenance.
-     */
+    /** Counts a chunk that is not in use, not healthy or isolated. */
     public void add(final AdminState adminState, final Health health, final boolean isMaintenance) {
         counts.merge(cause(adminState, health, isMaintenance), 1, Integer::sum);
     }
@@ -60,12 +54,7 @@ public final class UnusableChunks {
         };
     }
 
-    /**
-     * Why nothing can be placed.
-     *
-     * @param registered chunks in all pools.
-     * @return as in {@code no chunk is usable: 2 are silent, 1 is in maintenance}.
-     */
+    /** Why nothing can be placed: as in {@code no chunk is usable: 2 are silent, 1 is in maintenance}. */
     public String why(final long registered) {
         if (registered == 0) {
             return "no chunk is usable: none is registered";
@@ -83,12 +72,7 @@ public final class UnusableChunks {
                         .collect(Collectors.joining(", "));
     }
 
-    /**
-     * What helps.
-     *
-     * @param registered chunks in all pools.
-     * @return one clause.
-     */
+    /** What helps. */
     public String remedy(final long registered) {
         if (registered == 0) {
             return "start 'stowage agent' on the storage nodes";

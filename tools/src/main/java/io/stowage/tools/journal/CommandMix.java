@@ -57,8 +57,6 @@ final class CommandMix implements JournalEntryHandler {
     /**
      * Batches of about one size.
      *
-     * @param least   entries.
-     * @param most    entries.
      * @param batches of that size.
      */
     record BatchSize(long least, long most, long batches) {}

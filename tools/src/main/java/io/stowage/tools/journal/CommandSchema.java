@@ -30,14 +30,7 @@ public final class CommandSchema {
     /** Reads the schema. */
     public CommandSchema() {}
 
-    /**
-     * What a frame is.
-     *
-     * @param buffer with the frame.
-     * @param offset of it.
-     * @param length of it, bytes.
-     * @return name of the message, as in {@code RegisterChunk}.
-     */
+    /** What a frame is: name of the message, as in {@code RegisterChunk}. */
     public String name(final DirectBuffer buffer, final int offset, final int length) {
         final List<Token> tokens = tokens(buffer, offset, length);
         return tokens == null ? UNKNOWN : name(tokens);
@@ -63,8 +56,6 @@ public final class CommandSchema {
      * A message's fields as JSON.
      *
      * @param buffer with a frame of this schema whose lengths are right.
-     * @param offset of it.
-     * @return an object, on one line.
      */
     public String fields(final DirectBuffer buffer, final int offset) {
         json.setLength(0);
@@ -84,14 +75,7 @@ public final class CommandSchema {
                 fields.to(line));
     }
 
-    /**
-     * Why a frame cannot be decoded.
-     *
-     * @param buffer with the frame.
-     * @param offset of it.
-     * @param length of it, bytes.
-     * @return {@link Reason#NONE} if it can.
-     */
+    /** Why a frame cannot be decoded: {@link Reason#NONE} if it can. */
     Reason fault(final DirectBuffer buffer, final int offset, final int length) {
         return CommandShape.check(buffer, offset, length);
     }

@@ -14,24 +14,14 @@ public final class EntryPrinter implements JournalEntryHandler {
     private final Consumer<String> lines;
     private final StringBuilder json = new StringBuilder();
 
-    /**
-     * Prints nothing yet.
-     *
-     * @param schema      to decode with.
-     * @param isForPeople whether people read it.
-     * @param lines       takes them.
-     */
+    /** Prints nothing yet. */
     public EntryPrinter(final CommandSchema schema, final boolean isForPeople, final Consumer<String> lines) {
         this.schema = schema;
         this.isForPeople = isForPeople;
         this.lines = lines;
     }
 
-    /**
-     * Prints an entry that was kept.
-     *
-     * @param entry to print.
-     */
+    /** Prints an entry that was kept. */
     public void print(final JournalEntry entry) {
         onEntry(
                 entry.position(),
@@ -43,15 +33,7 @@ public final class EntryPrinter implements JournalEntryHandler {
                 entry.frame().capacity());
     }
 
-    /**
-     * The fields of a frame for people.
-     *
-     * @param schema to decode with.
-     * @param buffer with the frame.
-     * @param offset of it.
-     * @param length of it, bytes.
-     * @return {@code name=value} and so on; why not, where it cannot be decoded.
-     */
+    /** The fields of a frame for people: {@code name=value} and so on; why not, where it cannot be decoded. */
     public static String words(
             final CommandSchema schema, final DirectBuffer buffer, final int offset, final int length) {
         final Reason fault = schema.fault(buffer, offset, length);
@@ -60,13 +42,7 @@ public final class EntryPrinter implements JournalEntryHandler {
                 : "cannot be decoded (" + fault + ", " + length + " bytes)";
     }
 
-    /**
-     * The fields of what an engine said, for people.
-     *
-     * @param schema to decode with.
-     * @param frame  of an engine.
-     * @return {@code name=value} and so on.
-     */
+    /** The fields of what an engine said, for people: {@code name=value} and so on. */
     public static String answer(final CommandSchema schema, final DirectBuffer frame) {
         return new EntryWords().of(schema, frame, 0, frame.capacity());
     }

@@ -17,12 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class JournalDirectory {
     private JournalDirectory() {}
 
-    /**
-     * The directory itself, if a server ever ran on it.
-     *
-     * @param directory of a server.
-     * @return the same.
-     */
+    /** The directory itself, if a server ever ran on it. */
     public static Path require(final Path directory) {
         if (!Files.isDirectory(directory.resolve("journal"))) {
             throw new ToolException("there is no journal in " + directory + "; name the data directory of a server");
@@ -33,10 +28,6 @@ public final class JournalDirectory {
     /**
      * The settings that its server runs with, as far as its own configuration file tells them, and the limits that it has left there:
      * another limit would have refused other commands.
-     *
-     * @param directory of a server.
-     * @param overrides of the command line.
-     * @return settings.
      */
     public static Settings settings(final Path directory, final Map<String, String> overrides) {
         final Path file = directory.resolve(DataDirectory.CONFIGURATION);
@@ -46,10 +37,7 @@ public final class JournalDirectory {
     /**
      * The same with another configuration file.
      *
-     * @param directory of a server.
-     * @param file      to be read; null: none.
-     * @param overrides of the command line.
-     * @return settings.
+     * @param file to be read; null: none.
      */
     static Settings settings(final Path directory, final @Nullable Path file, final Map<String, String> overrides) {
         final Path limits = LimitsFile.of(directory);
@@ -59,7 +47,6 @@ public final class JournalDirectory {
     /**
      * The oldest position at which the state is known and from which the journal goes on.
      *
-     * @param directory of a server.
      * @return 0 as long as the journal is whole; that of a snapshot where its oldest files were removed, or the limits changed.
      */
     public static long oldestState(final Path directory) {

@@ -14,18 +14,13 @@ public final class JournalEntries implements AutoCloseable {
     /**
      * Begins to read.
      *
-     * @param directory    of the server.
      * @param fromPosition of the last entry that is known already; 0 for all. Must be the position of an entry.
      */
     public JournalEntries(final Path directory, final long fromPosition) {
         reader = JournalReader.open(directory, fromPosition);
     }
 
-    /**
-     * The next entry.
-     *
-     * @return entry, or null at the end.
-     */
+    /** The next entry: entry, or null at the end. */
     public @Nullable JournalEntry next() {
         if (batch.isEmpty()) {
             reader.poll((position, timestampMs, sessionId, flags, buffer, offset, length) ->

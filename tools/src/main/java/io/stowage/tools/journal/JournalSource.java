@@ -23,11 +23,7 @@ public final class JournalSource {
     /** Made by picocli. */
     public JournalSource() {}
 
-    /**
-     * The data directory.
-     *
-     * @return one with a journal.
-     */
+    /** The data directory. */
     public Path directory() {
         return JournalDirectory.require(directory);
     }
@@ -41,33 +37,19 @@ public final class JournalSource {
         return JournalDirectory.settings(directory(), Stowage.of(spec).overrides());
     }
 
-    /**
-     * That configuration with some keys changed.
-     *
-     * @param changes by the keys' names.
-     * @return settings.
-     */
+    /** That configuration with some keys changed. */
     public Settings settings(final Map<String, String> changes) {
         final Map<String, String> all = new LinkedHashMap<>(Stowage.of(spec).overrides());
         all.putAll(changes);
         return JournalDirectory.settings(directory(), all);
     }
 
-    /**
-     * How much its server's engine holds: another limit would have refused other commands.
-     *
-     * @return limits to replay with.
-     */
+    /** How much its server's engine holds: another limit would have refused other commands. */
     public Limits limits() {
         return ServerSettings.limits(settings());
     }
 
-    /**
-     * The journal of a data directory, with the limits that its own configuration tells.
-     *
-     * @param home data directory of a server.
-     * @return the journal.
-     */
+    /** The journal of a data directory, with the limits that its own configuration tells. */
     public Member member(final Path home) {
         JournalDirectory.require(home);
         return new Member(
@@ -84,11 +66,7 @@ public final class JournalSource {
      */
     public record Member(Path directory, Limits limits) {}
 
-    /**
-     * Who to speak to.
-     *
-     * @return the terminal.
-     */
+    /** Who to speak to. */
     public Terminal terminal() {
         return Stowage.of(spec).terminal();
     }

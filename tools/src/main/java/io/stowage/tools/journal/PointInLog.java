@@ -20,13 +20,7 @@ public record PointInLog(long position, long timestampMs) {
     /** Nothing. */
     public static final PointInLog START = new PointInLog(0, Long.MAX_VALUE);
 
-    /**
-     * Whether an entry is before this point, or right at it.
-     *
-     * @param entryPosition    of the entry.
-     * @param entryTimestampMs of the entry.
-     * @return true if it counts.
-     */
+    /** Whether an entry is before this point, or right at it: true if it counts. */
     public boolean covers(final long entryPosition, final long entryTimestampMs) {
         return entryPosition <= position && entryTimestampMs <= timestampMs;
     }
@@ -34,8 +28,6 @@ public record PointInLog(long position, long timestampMs) {
     /**
      * Whether an entry belongs to what begins here: it stands behind the position, or has the time or a later one.
      *
-     * @param entryPosition    of the entry.
-     * @param entryTimestampMs of the entry.
      * @return true if it does.
      */
     public boolean precedes(final long entryPosition, final long entryTimestampMs) {

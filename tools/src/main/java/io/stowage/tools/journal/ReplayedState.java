@@ -21,16 +21,7 @@ import java.nio.file.Path;
 public record ReplayedState(Engine engine, long from, long replayed) implements AutoCloseable {
     private static final int PROGRESS_INTERVAL = 1 << 16;
 
-    /**
-     * Rebuilds it.
-     *
-     * @param directory      of the server.
-     * @param limits         that the journal was written with.
-     * @param point          where to end.
-     * @param usesSnapshots  whether to begin with a snapshot.
-     * @param terminal       for progress and warnings.
-     * @return the state.
-     */
+    /** Rebuilds it. */
     public static ReplayedState at(
             final Path directory,
             final Limits limits,
@@ -74,11 +65,7 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
     /**
      * Goes on from where the state stands.
      *
-     * @param directory of the server.
-     * @param to        where to end.
-     * @param terminal  for progress.
-     * @param watcher   told each entry before it is applied.
-     * @return entries that were applied.
+     * @param watcher told each entry before it is applied.
      */
     public long goOn(
             final Path directory, final PointInLog to, final Terminal terminal, final JournalEntryHandler watcher) {

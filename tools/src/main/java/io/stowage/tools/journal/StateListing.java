@@ -36,11 +36,7 @@ public final class StateListing {
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[QUERY_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
-    /**
-     * Asks nothing yet.
-     *
-     * @param schema to decode with.
-     */
+    /** Asks nothing yet. */
     public StateListing(final CommandSchema schema) {
         this.schema = schema;
     }
@@ -80,13 +76,7 @@ public final class StateListing {
         }
     }
 
-    /**
-     * All rows of a kind.
-     *
-     * @param engine to ask.
-     * @param kind   of the rows.
-     * @return fields by their names, by what names the row, in the engine's order; empty before the cluster started.
-     */
+    /** All rows of a kind: fields by their names, by what names the row, in the engine's order; empty before the cluster started. */
     public Map<String, Map<String, String>> rows(final Engine engine, final Kind kind) {
         final Map<String, Map<String, String>> rows = new LinkedHashMap<>();
         if (!engine.isStarted()) {

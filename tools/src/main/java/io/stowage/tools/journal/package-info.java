@@ -1,6 +1,4 @@
-/**
- * Looking at a journal: integrity, figures, entries as JSON. Needs no server.
- */
+/** Looking at a journal: integrity, figures, entries as JSON. Needs no server. */
 @NullMarked
 package io.stowage.tools.journal;
 

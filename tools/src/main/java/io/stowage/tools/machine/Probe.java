@@ -40,12 +40,7 @@ public final class Probe implements Runnable {
     /** Made by picocli. */
     public Probe() {}
 
-    /**
-     * What was measured. Public, for its members are read by name.
-     *
-     * @param directory where.
-     * @param report    what.
-     */
+    /** What was measured. Public, for its members are read by name. */
     public record Latency(Path directory, Reading<LatencyReport> report) {}
 
     @Override

@@ -1,6 +1,4 @@
-/**
- * What this machine is made of, as the native probes see it.
- */
+/** What this machine is made of, as the native probes see it. */
 @NullMarked
 package io.stowage.tools.machine;
 

@@ -37,11 +37,8 @@ final class FirstMember {
     /**
      * Has it take part, save its state, and stop.
      *
-     * @param directory of the member.
-     * @param settings  of the members to come.
-     * @param clusterId of the cluster.
-     * @param first     directory of the server whose state it begins with; null: it has one.
-     * @param isCopy    whether chunks may have joined since that state was written.
+     * @param first  directory of the server whose state it begins with; null: it has one.
+     * @param isCopy whether chunks may have joined since that state was written.
      */
     static void saveState(
             final Path directory,

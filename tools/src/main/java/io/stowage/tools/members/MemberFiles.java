@@ -42,10 +42,8 @@ public final class MemberFiles {
     /**
      * Writes the files of all members. Replaces nothing.
      *
-     * @param root      folder that gets a folder for each member.
-     * @param endpoints of all members.
-     * @param clusterId of the cluster.
-     * @param settings  that their configurations have besides, the same for all.
+     * @param root     folder that gets a folder for each member.
+     * @param settings that their configurations have besides, the same for all.
      * @return their data directories, in the order of their numbers.
      * @throws ToolException if one of them is there already, or cannot be written.
      */
@@ -62,11 +60,8 @@ public final class MemberFiles {
     /**
      * The same with secrets that clients have already.
      *
-     * @param root      folder that gets a folder for each member.
-     * @param endpoints of all members.
-     * @param clusterId of the cluster.
-     * @param settings  that their configurations have besides, the same for all.
-     * @param secrets   of the servers.
+     * @param root     folder that gets a folder for each member.
+     * @param settings that their configurations have besides, the same for all.
      * @return their data directories, in the order of their numbers.
      */
     static List<Path> write(
@@ -115,13 +110,7 @@ public final class MemberFiles {
                 + " exists already and is left as it is; choose another directory with --dir, or move it away");
     }
 
-    /**
-     * Data directory of a member below a common folder.
-     *
-     * @param root   folder.
-     * @param member its number.
-     * @return path, whether it is there or not.
-     */
+    /** Data directory of a member below a common folder: path, whether it is there or not. */
     static Path directory(final Path root, final int member) {
         return root.resolve("member-" + member);
     }
@@ -131,12 +120,7 @@ public final class MemberFiles {
         return directory.endsWith("member-" + member);
     }
 
-    /**
-     * Directory of a member's media driver.
-     *
-     * @param directory data directory of the member.
-     * @return the one that its configuration names, or the default.
-     */
+    /** Directory of a member's media driver: the one that its configuration names, or the default. */
     static String aeronDirectory(final Path directory) {
         final Path file = directory.resolve(DataDirectory.CONFIGURATION);
         final String told =
@@ -147,7 +131,6 @@ public final class MemberFiles {
     /**
      * Which member has its state in a data directory.
      *
-     * @param directory data directory.
      * @return its number; none where no member was started yet, or where it was moved by a member list, and may live elsewhere.
      */
     static OptionalInt livesIn(final Path directory) {
@@ -169,7 +152,6 @@ public final class MemberFiles {
     /**
      * Finds the members of this machine: a data directory itself, or those below a common folder.
      *
-     * @param path of one or of many.
      * @return data directories, in the order of their numbers; empty if there are none.
      */
     static List<Path> find(final Path path) {

@@ -44,10 +44,9 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     /**
      * One member.
      *
-     * @param member   number.
      * @param endpoint where clients reach it.
-     * @param role     LEADER, FOLLOWER, JOINING: it takes part in an election still, and cannot stand in for another one; or SILENT: the leader has not
-     *                 heard of it lately, or it does not answer. Only members on this machine say that they join.
+     * @param role     LEADER, FOLLOWER, JOINING: it takes part in an election still, and cannot stand in for another one; or SILENT: the leader has not heard of it
+     *     lately, or it does not answer. Only members on this machine say that they join.
      * @param term     leadership term of its newest entry; null where it is not known.
      * @param position that it holds the log up to; null where no leader was asked on its own machine.
      */
@@ -89,7 +88,6 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     /**
      * What each member says when it is asked from afar. A leader that was deposed may not have heard of it yet: the newest term counts.
      *
-     * @param answers of all members.
      * @param joining those that are known to join; they answer nobody.
      */
     static MembersView of(final List<MemberAnswer> answers, final Set<Integer> joining) {

@@ -7,11 +7,7 @@ import java.util.List;
 public abstract class Candidates implements Iterable<String> {
     private final List<String> words;
 
-    /**
-     * Keeps the words.
-     *
-     * @param words as people write them.
-     */
+    /** Keeps the words. */
     protected Candidates(final List<String> words) {
         this.words = List.copyOf(words);
     }

@@ -29,63 +29,27 @@ public record Column<T>(
         int rank) {
     private static final double PPM = 1e6;
 
-    /**
-     * A column of words.
-     *
-     * @param title heading.
-     * @param text  what a row shows there.
-     * @param <T>   kind of the rows.
-     * @return aligned to the left.
-     */
+    /** A column of words. */
     public static <T> Column<T> word(final String title, final Function<T, Object> text) {
         return new Column<>(title, false, null, text, text, row -> List.of(), 0);
     }
 
-    /**
-     * A column of figures, or of texts that look like them.
-     *
-     * @param title heading.
-     * @param text  what a row shows there.
-     * @param <T>   kind of the rows.
-     * @return aligned to the right.
-     */
+    /** A column of figures, or of texts that look like them. */
     public static <T> Column<T> figure(final String title, final Function<T, Object> text) {
         return new Column<>(title, true, null, text, text, row -> List.of(), 0);
     }
 
-    /**
-     * A column of counts.
-     *
-     * @param title heading.
-     * @param count of a row.
-     * @param <T>   kind of the rows.
-     * @return aligned to the right.
-     */
+    /** A column of counts. */
     public static <T> Column<T> count(final String title, final ToLongFunction<T> count) {
         return amount(title, Quantity.COUNT, count, row -> Text.count(count.applyAsLong(row)));
     }
 
-    /**
-     * A column of sizes.
-     *
-     * @param title heading.
-     * @param bytes of a row.
-     * @param <T>   kind of the rows.
-     * @return aligned to the right.
-     */
+    /** A column of sizes. */
     public static <T> Column<T> size(final String title, final ToLongFunction<T> bytes) {
         return amount(title, Quantity.SIZE, bytes, row -> Text.bytes(bytes.applyAsLong(row)));
     }
 
-    /**
-     * A column of shares.
-     *
-     * @param title heading.
-     * @param part  of the whole.
-     * @param whole of a row.
-     * @param <T>   kind of the rows.
-     * @return aligned to the right.
-     */
+    /** A column of shares. */
     public static <T> Column<T> share(final String title, final ToLongFunction<T> part, final ToLongFunction<T> whole) {
         return amount(
                 title,
@@ -99,11 +63,8 @@ public record Column<T>(
     /**
      * A column that tells how long ago something was.
      *
-     * @param title  heading.
      * @param thenMs of a row, milliseconds since 1970; 0: never.
      * @param nowMs  milliseconds since 1970.
-     * @param <T>    kind of the rows.
-     * @return aligned to the left.
      */
     public static <T> Column<T> ago(final String title, final ToLongFunction<T> thenMs, final long nowMs) {
         return new Column<>(
@@ -124,22 +85,12 @@ public record Column<T>(
         return new Column<>(title, true, quantity, value::applyAsLong, text, row -> List.of(), 0);
     }
 
-    /**
-     * The same, where rows go by other names too: a node by its address.
-     *
-     * @param others of a row.
-     * @return the column.
-     */
+    /** The same, where rows go by other names too: a node by its address. */
     public Column<T> or(final Function<T, List<String>> others) {
         return new Column<>(title, isFigure, quantity, value, text, others, rank);
     }
 
-    /**
-     * The same, left out where a screen is too narrow.
-     *
-     * @param order the highest goes first.
-     * @return the column.
-     */
+    /** The same, left out where a screen is too narrow. */
     public Column<T> minor(final int order) {
         return new Column<>(title, isFigure, quantity, value, text, names, order);
     }

@@ -19,12 +19,7 @@ public final class Json {
 
     private Json() {}
 
-    /**
-     * A JSON object in the order of its arguments.
-     *
-     * @param namesAndValues name, value, name, value.
-     * @return the object.
-     */
+    /** A JSON object in the order of its arguments. */
     public static Map<String, @Nullable Object> object(final @Nullable Object... namesAndValues) {
         final Map<String, @Nullable Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -37,7 +32,6 @@ public final class Json {
      * A value on one line.
      *
      * @param value map, record, iterable, number, text or null.
-     * @return JSON.
      */
     public static String line(final @Nullable Object value) {
         final StringWriter text = new StringWriter();
@@ -52,7 +46,6 @@ public final class Json {
      * A value for a page: a list has one element a line, anything else stands on one line.
      *
      * @param value map, record, iterable, number, text or null.
-     * @return JSON.
      */
     public static String page(final @Nullable Object value) {
         if (!(value instanceof Iterable<?> elements)) {

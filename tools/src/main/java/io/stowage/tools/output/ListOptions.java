@@ -65,26 +65,14 @@ public final class ListOptions {
     /** Made by picocli. */
     public ListOptions() {}
 
-    /**
-     * Leaves the rows that are wanted, in the order that is wanted.
-     *
-     * @param all rows.
-     * @param <T> kind of the rows.
-     * @return for people and for programs.
-     */
+    /** Leaves the rows that are wanted, in the order that is wanted. */
     public <T> Listing<T> apply(final Listing<T> all) {
         final Listing<T> chosen = choose(all);
         return new Listing<>(
                 first(sort(chosen.rows(), all.columns())), all.member(), all.columns(), chosen.whenEmpty());
     }
 
-    /**
-     * Leaves the rows that are wanted.
-     *
-     * @param all rows.
-     * @param <T> kind of the rows.
-     * @return in the same order.
-     */
+    /** Leaves the rows that are wanted. */
     public <T> Listing<T> choose(final Listing<T> all) {
         final List<Predicate<T>> tests = conditions().stream()
                 .map(condition -> test(condition, all.columns()))
@@ -100,14 +88,7 @@ public final class ListOptions {
                         : "none of " + Text.count(all.rows().size()) + " is like that");
     }
 
-    /**
-     * Puts rows into the order that is wanted.
-     *
-     * @param rows    to be sorted.
-     * @param columns to sort by.
-     * @param <T>     kind of the rows.
-     * @return all of them; as they were where nobody wants another order.
-     */
+    /** Puts rows into the order that is wanted: all of them; as they were where nobody wants another order. */
     public <T> List<T> sort(final List<T> rows, final List<Column<T>> columns) {
         if (sort == null) {
             return rows;
@@ -118,13 +99,7 @@ public final class ListOptions {
         return rows.stream().sorted(isDescending ? order.reversed() : order).toList();
     }
 
-    /**
-     * Leaves no more rows than wanted.
-     *
-     * @param rows in order.
-     * @param <T>  kind of the rows.
-     * @return the first of them.
-     */
+    /** Leaves no more rows than wanted. */
     public <T> List<T> first(final List<T> rows) {
         if (limit == null) {
             return rows;

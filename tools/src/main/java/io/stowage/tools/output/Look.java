@@ -10,11 +10,7 @@ public record Look(boolean hasColour, int width) {
     /** For files and programs: no colours, and nothing is left out. */
     public static final Look PLAIN = new Look(false, Integer.MAX_VALUE);
 
-    /**
-     * The same with lines of any length.
-     *
-     * @return for whoever wants to see all.
-     */
+    /** The same with lines of any length. */
     public Look wide() {
         return new Look(hasColour, Integer.MAX_VALUE);
     }

@@ -32,20 +32,12 @@ public final class OutputOptions {
     /** Made by picocli. */
     public OutputOptions() {}
 
-    /**
-     * Whether a program reads it.
-     *
-     * @return true with {@code --json}.
-     */
+    /** Whether a program reads it: true with {@code --json}. */
     public boolean isJson() {
         return json;
     }
 
-    /**
-     * Shows it again and again on a screen, unless another time was told.
-     *
-     * @param seconds between two times.
-     */
+    /** Shows it again and again on a screen, unless another time was told. */
     public void live(final double seconds) {
         if (watchSeconds == 0 && !json && Stowage.of(spec).terminal().isScreen()) {
             watchSeconds = seconds;
@@ -55,7 +47,6 @@ public final class OutputOptions {
     /**
      * Shows a page, again and again if that is wanted.
      *
-     * @param page    asked for each time.
      * @param between called often between two times, to keep a session alive.
      */
     public void show(final Supplier<Page> page, final Runnable between) {

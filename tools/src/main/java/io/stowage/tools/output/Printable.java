@@ -12,23 +12,12 @@ public final class Printable {
 
     private Printable() {}
 
-    /**
-     * A part of a line.
-     *
-     * @param text of anybody.
-     * @return without line ends and all that is not shown as it is.
-     */
+    /** A part of a line: without line ends and all that is not shown as it is. */
     public static String of(final String text) {
         return escaped(text, false, false);
     }
 
-    /**
-     * Lines that are made of such parts.
-     *
-     * @param lines     to be printed.
-     * @param hasColour whether they may change the colour.
-     * @return with their line ends.
-     */
+    /** Lines that are made of such parts. */
     static String lines(final String lines, final boolean hasColour) {
         return escaped(lines, true, hasColour);
     }

@@ -15,20 +15,12 @@ public final class Progress {
     private final Terminal terminal;
     private long dueNs = System.nanoTime();
 
-    /**
-     * A line that says nothing yet.
-     *
-     * @param terminal to say it on.
-     */
+    /** A line that says nothing yet. */
     public Progress(final Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /**
-     * Says it now.
-     *
-     * @param line without line end.
-     */
+    /** Says it now. */
     public void say(final String line) {
         if (terminal.isScreen()) {
             terminal.err().print("\r\033[K" + line);

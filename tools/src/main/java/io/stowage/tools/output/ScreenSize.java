@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 /**
  * Size of a screen.
  *
- * @param width  characters of a line.
- * @param height lines.
+ * @param width characters of a line.
  */
 public record ScreenSize(int width, int height) {
     /** Lines of a page in a file. */

@@ -23,15 +23,7 @@ public final class Table {
 
     private Table() {}
 
-    /**
-     * Draws a table.
-     *
-     * @param rows      of the table.
-     * @param columns   of the table.
-     * @param hasColour whether states are coloured.
-     * @param <T>       kind of the rows.
-     * @return lines, without a last line end.
-     */
+    /** Draws a table. */
     public static <T> String of(final List<T> rows, final List<Column<T>> columns, final boolean hasColour) {
         return of(rows, columns, new Look(hasColour, Integer.MAX_VALUE));
     }
@@ -39,10 +31,7 @@ public final class Table {
     /**
      * Draws a table that fits a screen, if that can be done without the columns that matter least.
      *
-     * @param rows    of the table.
-     * @param columns of the table.
-     * @param look    of the place where it is shown.
-     * @param <T>     kind of the rows.
+     * @param look of the place where it is shown.
      * @return lines, without a last line end; the last one names what was left out.
      */
     public static <T> String of(final List<T> rows, final List<Column<T>> columns, final Look look) {

@@ -32,12 +32,7 @@ public final class Terminal {
     /**
      * A terminal made of streams.
      *
-     * @param out      for results.
-     * @param err      for errors and progress.
-     * @param in       for answers and scenarios.
      * @param isScreen whether a person looks at it, so that it may be redrawn.
-     * @param canAsk   whether a person can answer.
-     * @param hasColour whether colours are shown.
      */
     public Terminal(
             final PrintWriter out,
@@ -52,12 +47,7 @@ public final class Terminal {
     /**
      * A terminal made of streams, with a screen that may change its size.
      *
-     * @param out      for results.
-     * @param err      for errors and progress.
-     * @param in       for answers and scenarios.
      * @param isScreen whether a person looks at it, so that it may be redrawn.
-     * @param canAsk   whether a person can answer.
-     * @param hasColour whether colours are shown.
      * @param size     of the screen; asked for only where there is one.
      */
     public Terminal(
@@ -80,8 +70,6 @@ public final class Terminal {
     /**
      * The terminal of this process. Colours and redrawing only where standard output is a screen, and no colours where
      * {@code NO_COLOR} is set.
-     *
-     * @return it.
      */
     public static Terminal ofProcess() {
         final boolean isScreen = isTerminal(1) && !"dumb".equals(System.getenv("TERM"));
@@ -118,18 +106,12 @@ public final class Terminal {
 
     /**
      * What a page can use: the width of a screen; elsewhere lines of any length, for nothing may be missing in a file.
-     *
-     * @return as it is now.
      */
     public Look look() {
         return new Look(hasColour, isScreen ? size().width() : Integer.MAX_VALUE);
     }
 
-    /**
-     * Size of the screen.
-     *
-     * @return as it is now.
-     */
+    /** Size of the screen. */
     public ScreenSize size() {
         return size.get();
     }
@@ -139,20 +121,12 @@ public final class Terminal {
         return hasColour;
     }
 
-    /**
-     * Prints a line of results.
-     *
-     * @param line without line end.
-     */
+    /** Prints a line of results. */
     public void line(final String line) {
         out.println(Printable.lines(line, hasColour));
     }
 
-    /**
-     * Prints one line of error.
-     *
-     * @param line without line end.
-     */
+    /** Prints one line of error. */
     public void error(final String line) {
         out.flush();
         err.println(Printable.lines(line, false));
@@ -172,11 +146,7 @@ public final class Terminal {
         err.flush();
     }
 
-    /**
-     * Characters of a line.
-     *
-     * @return as the shell says, or a usual width.
-     */
+    /** Characters of a line: as the shell says, or a usual width. */
     public int width() {
         final String columns = System.getenv("COLUMNS");
         try {

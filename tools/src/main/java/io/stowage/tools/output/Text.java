@@ -15,12 +15,7 @@ public final class Text {
 
     private Text() {}
 
-    /**
-     * A size.
-     *
-     * @param bytes count.
-     * @return as in {@code 1.5 TiB}.
-     */
+    /** A size: as in {@code 1.5 TiB}. */
     public static String bytes(final long bytes) {
         double value = bytes;
         int unit = 0;
@@ -49,12 +44,7 @@ public final class Text {
         }
     }
 
-    /**
-     * A count.
-     *
-     * @param value any.
-     * @return as in {@code 1,234,567}.
-     */
+    /** A count: as in {@code 1,234,567}. */
     public static String count(final long value) {
         return String.format(Locale.ROOT, "%,d", value);
     }
@@ -62,8 +52,7 @@ public final class Text {
     /**
      * A count of things.
      *
-     * @param value any.
-     * @param one   what one of them is called; an s makes more of them.
+     * @param one what one of them is called; an s makes more of them.
      * @return as in {@code 1 chunk} or {@code 1,234 chunks}.
      */
     public static String count(final long value, final String one) {
@@ -73,7 +62,6 @@ public final class Text {
     /**
      * A share.
      *
-     * @param part  of the whole.
      * @param whole may be 0.
      * @return as in {@code 12.5 %}; a dash for a share of nothing.
      */
@@ -135,9 +123,7 @@ public final class Text {
     /**
      * A bar that shows a share.
      *
-     * @param part  of the whole.
      * @param whole may be 0.
-     * @param width characters between the brackets.
      * @return as in {@code [####......]}.
      */
     public static String bar(final long part, final long whole, final int width) {
@@ -148,8 +134,7 @@ public final class Text {
     /**
      * An address with its port.
      *
-     * @param ip   of version 4 or 6.
-     * @param port number.
+     * @param ip of version 4 or 6.
      * @return as in {@code 10.0.0.4:10201} or {@code [fd00::4]:10201}.
      */
     public static String address(final String ip, final int port) {

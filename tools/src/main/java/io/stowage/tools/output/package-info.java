@@ -1,6 +1,4 @@
-/**
- * What people and programs see: tables, JSON, live listings, sizes and times, questions. Used by all commands.
- */
+/** What people and programs see: tables, JSON, live listings, sizes and times, questions. Used by all commands. */
 @NullMarked
 package io.stowage.tools.output;
 

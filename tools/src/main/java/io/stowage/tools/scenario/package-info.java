@@ -1,6 +1,4 @@
-/**
- * Scenario files, run on an engine of their own or on a running server.
- */
+/** Scenario files, run on an engine of their own or on a running server. */
 @NullMarked
 package io.stowage.tools.scenario;
 

@@ -16,7 +16,6 @@ public final class AdminEndpoint {
     /**
      * What the configuration says.
      *
-     * @param settings of all sources.
      * @param endpoint at which clients reach the server; without a port of its own the admin port has the same number, which TCP has free where UDP has taken it.
      * @return null: there is none.
      */

@@ -44,20 +44,12 @@ public final class Running implements AutoCloseable {
         return new Running(seconds == null ? Double.POSITIVE_INFINITY : seconds);
     }
 
-    /**
-     * Rests where nothing was done, so that waiting costs next to nothing.
-     *
-     * @param workCount what was done.
-     */
+    /** Rests where nothing was done, so that waiting costs next to nothing. */
     public void idle(final int workCount) {
         idle.idle(workCount);
     }
 
-    /**
-     * Whether to go on.
-     *
-     * @return false once it is time to end, or the thread is interrupted.
-     */
+    /** Whether to go on: false once it is time to end, or the thread is interrupted. */
     public boolean goesOn() {
         return !isAsked.get()
                 && elapsedSeconds() < seconds
@@ -69,11 +61,7 @@ public final class Running implements AutoCloseable {
         isAsked.set(true);
     }
 
-    /**
-     * Time since the start.
-     *
-     * @return seconds.
-     */
+    /** Time since the start, seconds. */
     public double elapsedSeconds() {
         return (System.nanoTime() - startNs) / (double) TimeUnit.SECONDS.toNanos(1);
     }

@@ -120,12 +120,7 @@ public final class Serve implements Runnable {
         }
     }
 
-    /**
-     * What a server tells when it is ready.
-     *
-     * @param server running.
-     * @return one line.
-     */
+    /** What a server tells when it is ready. */
     public static String greeting(final StandaloneServer server) {
         return "serving cluster " + server.clusterId() + " from "
                 + server.context().directory() + " on shared memory"
@@ -135,7 +130,6 @@ public final class Serve implements Runnable {
     /**
      * Complains about a server that ended by itself.
      *
-     * @param server that was running.
      * @throws ToolException if it failed.
      */
     public static void requireSound(final StandaloneServer server) {

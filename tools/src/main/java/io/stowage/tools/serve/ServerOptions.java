@@ -35,20 +35,12 @@ public final class ServerOptions {
     /** Made by picocli. */
     public ServerOptions() {}
 
-    /**
-     * Where the data is.
-     *
-     * @return the option.
-     */
+    /** Where the data is. */
     public DataDirectory directory() {
         return directory;
     }
 
-    /**
-     * The configuration, with these options on top.
-     *
-     * @return settings.
-     */
+    /** The configuration, with these options on top. */
     public Settings settings() {
         final Settings settings =
                 Settings.load(directory.configurationFile(), Stowage.of(spec).overrides());
@@ -66,11 +58,7 @@ public final class ServerOptions {
         return all;
     }
 
-    /**
-     * Waits for a signal to end, or for the end of the time.
-     *
-     * @return not started.
-     */
+    /** Waits for a signal to end, or for the end of the time. */
     public Running running() {
         return Running.until(seconds, spec.commandLine());
     }

@@ -30,13 +30,7 @@ public final class ServerSettings {
 
     private ServerSettings() {}
 
-    /**
-     * The context.
-     *
-     * @param settings  of all sources.
-     * @param directory of the server.
-     * @return not concluded.
-     */
+    /** The context. */
     public static StandaloneServer.Context context(final Settings settings, final Path directory) {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
@@ -65,10 +59,7 @@ public final class ServerSettings {
     /**
      * The context of a member of a cluster.
      *
-     * @param settings  of all sources.
-     * @param directory of the member.
-     * @param member    number that was told; null: that of the configuration.
-     * @return not concluded.
+     * @param member number that was told; null: that of the configuration.
      */
     public static ClusterMemberContext memberContext(
             final Settings settings, final Path directory, final @Nullable Integer member) {
@@ -167,12 +158,7 @@ public final class ServerSettings {
         }
     }
 
-    /**
-     * How much the engine holds; a journal is replayed with the limits it was written with.
-     *
-     * @param settings of all sources.
-     * @return limits.
-     */
+    /** How much the engine holds; a journal is replayed with the limits it was written with. */
     public static Limits limits(final Settings settings) {
         return new Limits(
                 settings.count(Key.LIMIT_NODES),

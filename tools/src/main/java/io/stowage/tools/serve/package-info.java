@@ -1,6 +1,4 @@
-/**
- * The server: serve, init, and what up and serve share.
- */
+/** The server: serve, init, and what up and serve share. */
 @NullMarked
 package io.stowage.tools.serve;
 

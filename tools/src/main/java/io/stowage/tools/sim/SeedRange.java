@@ -3,12 +3,7 @@ package io.stowage.tools.sim;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Seeds one after the other.
- *
- * @param from the first.
- * @param to   the last.
- */
+/** Seeds one after the other. */
 record SeedRange(long from, long to) {
     long size() {
         return to - from + 1;

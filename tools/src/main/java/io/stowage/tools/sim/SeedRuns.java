@@ -29,7 +29,6 @@ final class SeedRuns {
      *
      * @param seeds      still to be run, empty at the end; asked by one thread at a time.
      * @param simulation of a seed, called by several threads.
-     * @param goesOn     whether to begin another seed.
      */
     SeedRuns(
             final Supplier<OptionalLong> seeds,
@@ -40,13 +39,7 @@ final class SeedRuns {
         this.goesOn = goesOn;
     }
 
-    /**
-     * Runs until there are no more seeds, or it shall not go on.
-     *
-     * @param threads  how many simulations at once.
-     * @param observer is told each result.
-     * @param between  called often while waiting.
-     */
+    /** Runs until there are no more seeds, or it shall not go on. */
     void run(final int threads, final Consumer<SimulationResult> observer, final Runnable between) {
         working.set(threads);
         for (int i = 1; i <= threads; i++) {

@@ -24,9 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param em           that they are reserved for.
  * @param version      space version of their reservation.
- * @param tier         of them.
- * @param provision    of them.
- * @param priority     of them.
  * @param segmentBytes nominal bytes of each.
  * @param chunks       ids, one a segment.
  */

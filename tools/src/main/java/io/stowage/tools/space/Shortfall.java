@@ -6,7 +6,6 @@ import io.stowage.tools.output.Text;
  * What became of an allocation that did not get all, in words.
  *
  * @param sender    on whose behalf.
- * @param wanted    extents.
  * @param fitted    extents that were granted.
  * @param isPartial whether these are kept.
  * @param givenBack how far they were given back.

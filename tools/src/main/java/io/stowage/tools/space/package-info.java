@@ -1,6 +1,4 @@
-/**
- * Allocating and giving back by hand, on behalf of an extent manager.
- */
+/** Allocating and giving back by hand, on behalf of an extent manager. */
 @NullMarked
 package io.stowage.tools.space;
 

@@ -11,12 +11,7 @@ import java.util.Map;
  * @param extra   that only the other one has.
  */
 record Partners(Amount missing, Amount extra) {
-    /**
-     * Segments and their bytes.
-     *
-     * @param segments count.
-     * @param bytes    nominal.
-     */
+    /** Segments and their bytes. */
     record Amount(long segments, long bytes) {
         private Amount plus(final long moreSegments, final long segmentBytes) {
             return new Amount(segments + moreSegments, bytes + moreSegments * segmentBytes);

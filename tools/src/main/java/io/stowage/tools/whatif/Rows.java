@@ -20,10 +20,7 @@ final class Rows {
     /**
      * Segments and bytes there are, or how they change.
      *
-     * @param segments   count.
-     * @param bytes      nominal.
      * @param rxSegments destinations of repositions.
-     * @param rxBytes    nominal.
      */
     record Row(long segments, long bytes, long rxSegments, long rxBytes) {
         static final Row NONE = new Row(0, 0, 0, 0);

@@ -68,10 +68,9 @@ final class TwoHistories {
     /**
      * The first entry that was answered differently.
      *
-     * @param entry   of both.
-     * @param number  of it, from 1, since the comparison began.
-     * @param was     what the first history said.
-     * @param whatIf  what the other one said.
+     * @param number of it, from 1, since the comparison began.
+     * @param was    what the first history said.
+     * @param whatIf what the other one said.
      */
     record Parting(JournalEntry entry, long number, List<Answer> was, List<Answer> whatIf) {}
 

@@ -35,10 +35,7 @@ public final class FaultedFleet implements AutoCloseable {
     /**
      * Comes up, and waits for it.
      *
-     * @param chunkCount of chunks.
-     * @param emCount    of extent managers.
-     * @param seed       of what they do.
-     * @param sessions   settings of a new session of a role.
+     * @param sessions settings of a new session of a role.
      */
     public FaultedFleet(
             final int chunkCount, final int emCount, final long seed, final Function<Role, SessionContext> sessions) {

@@ -83,11 +83,7 @@ final class AcknowledgedSpace {
         return sum(bytesByVersion);
     }
 
-    /**
-     * Compares with a server that was started again, and takes over what it did of the requests in flight.
-     *
-     * @return how many of them it did.
-     */
+    /** Compares with a server that was started again, and takes over what it did of the requests in flight. */
     int reconcile(final BlockingOperator operator, final int ems) {
         final Map<Version, Long> found = new TreeMap<>();
         for (int em = 1; em <= ems; em++) {

@@ -7,10 +7,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Times of the same kind, in order.
  *
- * @param minMs milliseconds.
- * @param p50Ms median.
  * @param p90Ms 90th percentile.
- * @param maxMs longest.
  */
 record Distribution(long minMs, long p50Ms, long p90Ms, long maxMs) {
     static Distribution of(final long[] timesNs) {

@@ -56,7 +56,6 @@ final class LeaderFaults {
      *
      * @param acknowledged   requests; none of them was lost.
      * @param unanswered     requests at the moment of a fault.
-     * @param done           of them.
      * @param withoutService time from a fault to the next answer.
      */
     record Counts(long acknowledged, long unanswered, long done, Distribution withoutService) {}

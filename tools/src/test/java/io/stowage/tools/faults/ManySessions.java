@@ -38,10 +38,8 @@ final class ManySessions {
     /**
      * To be run once.
      *
-     * @param scratch          gets the members' folders.
-     * @param count            of sessions.
-     * @param heartbeatSeconds silence after which members, and clients, take the leader for dead; on a machine that lets nobody run for
-     *                         seconds, sessions need more than the default.
+     * @param heartbeatSeconds silence after which members, and clients, take the leader for dead; on a machine that lets nobody run for seconds, sessions need more
+     *     than the default.
      */
     ManySessions(final Path scratch, final int count, final int heartbeatSeconds) {
         this.scratch = scratch;

@@ -11,12 +11,7 @@ import java.util.stream.IntStream;
 
 /** What is done to members of a cluster in the middle of their work, and undone. */
 interface MemberFault {
-    /**
-     * Does it.
-     *
-     * @param members all running.
-     * @param leader  of them.
-     */
+    /** Does it. */
     void strike(MemberFleet members, int leader);
 
     /** Whether another member has to take the lead. */

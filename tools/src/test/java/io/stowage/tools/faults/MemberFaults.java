@@ -42,7 +42,6 @@ final class MemberFaults {
     /**
      * What was seen.
      *
-     * @param strikes        faults.
      * @param answers        requests for space that were answered.
      * @param refused        requests, or items of them, for which there was no space.
      * @param frees          extents given back.

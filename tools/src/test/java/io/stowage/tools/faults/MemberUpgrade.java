@@ -24,14 +24,7 @@ final class MemberUpgrade {
     private long plainNs;
     private long upgradeNs;
 
-    /**
-     * Of running members.
-     *
-     * @param members  by the released program.
-     * @param versions to go over to.
-     * @param seed     of what the client does.
-     * @param progress told a line a member.
-     */
+    /** Of running members. */
     MemberUpgrade(
             final MemberFleet members, final Versions versions, final long seed, final Consumer<String> progress) {
         this.members = members;

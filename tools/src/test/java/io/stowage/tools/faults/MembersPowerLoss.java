@@ -26,14 +26,7 @@ final class MembersPowerLoss {
     private long unanswered;
     private long done;
 
-    /**
-     * To be run once.
-     *
-     * @param disk     gets the members' folders.
-     * @param losses   of power.
-     * @param seed     of the moments.
-     * @param progress told after each.
-     */
+    /** To be run once. */
     MembersPowerLoss(final LoopFileSystem disk, final int losses, final long seed, final Consumer<String> progress) {
         this.disk = disk;
         this.losses = losses;
@@ -44,10 +37,8 @@ final class MembersPowerLoss {
     /**
      * What was seen.
      *
-     * @param losses       of power.
      * @param acknowledged requests; none of them was lost.
      * @param unanswered   requests at the moment of a loss.
-     * @param done         of them.
      */
     record Counts(int losses, long acknowledged, long unanswered, long done) {
         @Override

@@ -56,7 +56,6 @@ final class RackLoss {
     /**
      * What was seen.
      *
-     * @param rebuilt   segments.
      * @param tookNs    from the news that the first chunk is lost to the end of the last copy.
      * @param boundNs   that the copies take if no slot is idle for a moment.
      * @param mostSlots that were held at a chunk, as often as that was looked at.

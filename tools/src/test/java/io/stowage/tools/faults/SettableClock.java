@@ -30,7 +30,6 @@ final class SettableClock {
     /**
      * A clock that is right.
      *
-     * @param folder for its files.
      * @throws IOException where there is no C compiler.
      */
     static SettableClock create(final Path folder) throws IOException {
@@ -66,7 +65,6 @@ final class SettableClock {
      * Sets it forward by a minute, an hour or a day, or back again. Never behind the true time, by which whoever looks from outside would take the
      * processes for dead.
      *
-     * @param random chooses.
      * @return what it is ahead of the true time now.
      */
     Duration step(final Random random) {

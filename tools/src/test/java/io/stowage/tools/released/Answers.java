@@ -33,8 +33,6 @@ record Answers(List<String> questions, List<JsonNode> replies) {
     /**
      * What later answers to the same questions lack, or say otherwise. They may have more fields, and more settings.
      *
-     * @param later       to compare with.
-     * @param corrections that are no difference.
      * @return a line each; empty where everything is still there.
      */
     List<String> changedIn(final Answers later, final Set<Correction> corrections) {

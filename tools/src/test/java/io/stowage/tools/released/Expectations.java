@@ -12,8 +12,6 @@ final class Expectations {
      * Takes out the fields whose results were wrong.
      *
      * @param corrections that name them as in {@code expected space segments}.
-     * @param command     before the expectation.
-     * @param line        with the expectation.
      * @return the line, or a comment where nothing is left to expect.
      */
     static JsonNode without(final Corrections corrections, final String command, final JsonNode line) {

@@ -13,10 +13,6 @@ final class JsonShape {
 
     /**
      * Adds a line for each field, with its path, as in {@code stowage status --json, field headroom[].pool: whole number}.
-     *
-     * @param facts to add to.
-     * @param name  of what the value belongs to.
-     * @param value all of it.
      */
     static void add(final Facts facts, final String name, final JsonNode value) {
         add(facts, name, ", field ", value);

@@ -27,9 +27,6 @@ record Release(String name, Path folder) {
     /**
      * Writes down what the present code promises.
      *
-     * @param releases folder of all releases.
-     * @param name     of the new one.
-     * @param promises to write.
      * @throws IllegalArgumentException if there is a release of that name.
      */
     static void write(final Path releases, final String name, final List<Promise> promises) throws IOException {

@@ -14,9 +14,6 @@ import uk.co.real_logic.sbe.xml.Type;
 /**
  * What programs know of a schema: where each field stands, what it is, and what each id and value means. New messages, values of
  * enumerations and fields at the end of a block leave all of that true.
- *
- * @param schema described.
- * @param facts  about it.
  */
 record SchemaFacts(MessageSchema schema, Facts facts) {
     static SchemaFacts of(final MessageSchema schema) {

@@ -3,11 +3,10 @@ package io.stowage.bench.peers;
 /**
  * A chunk of the cluster.
  *
- * @param zone          name of its zone.
- * @param rack          name of its rack, unique in the zone.
- * @param node          name of its node.
- * @param capacityBytes its size.
- * @param fullRank      0 to 99: in a cluster that is full to P percent, the chunks of a lower rank than P are.
+ * @param zone     name of its zone.
+ * @param rack     name of its rack, unique in the zone.
+ * @param node     name of its node.
+ * @param fullRank 0 to 99: in a cluster that is full to P percent, the chunks of a lower rank than P are.
  */
 record Chunk(String zone, String rack, String node, long capacityBytes, int fullRank) {
     /** Of a chunk that isn't full, in the clusters of which a part is. */

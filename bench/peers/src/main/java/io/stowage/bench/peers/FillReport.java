@@ -3,7 +3,6 @@ package io.stowage.bench.peers;
 /**
  * How evenly a cluster fills up. Utilisations are parts of one.
  *
- * @param peer              which policy.
  * @param version           of its library.
  * @param considersCapacity whether it weighs free space when it chooses.
  * @param promisedRacks     on how many racks it wants three replicas to be.
@@ -24,7 +23,6 @@ package io.stowage.bench.peers;
  * @param rackViolations    decisions whose three replicas are not on three racks.
  * @param zoneSpread        mean number of zones of a decision.
  * @param seconds           that the fill took.
- * @param newChunks         added afterwards.
  * @param decisionsAfter    made then, refused ones as well.
  * @param failuresAfter     of these, that failed.
  * @param newChunkShare     of the segments placed then, the share on new chunks, divided by their share of the capacity.

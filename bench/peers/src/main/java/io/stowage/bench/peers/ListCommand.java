@@ -24,17 +24,12 @@ final class ListCommand implements Callable<Integer> {
         return 0;
     }
 
-    /**
-     * All of them.
-     *
-     * @param peers the policies.
-     */
+    /** All of them. */
     record Entries(List<Entry> peers) {}
 
     /**
      * One of them.
      *
-     * @param peer              its name.
      * @param version           of its library.
      * @param considersCapacity whether it weighs free space when it chooses.
      * @param promisedRacks     on how many racks it wants three replicas to be.

@@ -10,16 +10,13 @@ public interface Peer extends AutoCloseable {
     /**
      * Registers a node.
      *
-     * @param place         where it stands.
-     * @param capacityBytes its size.
-     * @param usedBytes     of it in use; more than its size is as good as all of it.
+     * @param usedBytes of it in use; more than its size is as good as all of it.
      */
     void add(Place place, long capacityBytes, long usedBytes);
 
     /**
      * Tells the policy what a node holds, as a heartbeat would.
      *
-     * @param chunk     index of the chunk.
      * @param usedBytes in use; more than its size is as good as all of it.
      */
     void report(int chunk, long usedBytes);
@@ -27,8 +24,6 @@ public interface Peer extends AutoCloseable {
     /**
      * Decides where the replicas of a segment go. This and nothing else is timed.
      *
-     * @param replicas     wanted.
-     * @param segmentBytes that each of them needs.
      * @return how many the policy gave, and none when it refused with an exception.
      */
     int choose(int replicas, long segmentBytes);

@@ -26,11 +26,7 @@ public final class PeerMain implements Runnable {
 
     private PeerMain() {}
 
-    /**
-     * Makes one measurement and ends the process with its status.
-     *
-     * @param args the command line.
-     */
+    /** Makes one measurement and ends the process with its status. */
     public static void main(final String[] args) {
         final PrintStream stdout = System.out;
         // The libraries may print; standard output is for the figures alone.
@@ -40,14 +36,7 @@ public final class PeerMain implements Runnable {
         System.exit(run(out, err, args));
     }
 
-    /**
-     * Makes one measurement.
-     *
-     * @param out  gets the figures.
-     * @param err  gets what went wrong.
-     * @param args the command line.
-     * @return 0 done, 1 failed, 2 wrong usage.
-     */
+    /** Makes one measurement: 0 done, 1 failed, 2 wrong usage. */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args) {
         return new CommandLine(new PeerMain())
                 .setOut(out)

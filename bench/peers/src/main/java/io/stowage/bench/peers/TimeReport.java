@@ -5,7 +5,6 @@ import java.util.List;
 /**
  * How long decisions take.
  *
- * @param peer              which policy.
  * @param version           of its library.
  * @param considersCapacity whether it weighs free space when it chooses.
  * @param promisedRacks     on how many racks it wants three replicas to be.
@@ -16,7 +15,6 @@ import java.util.List;
  * @param warmUpDecisions   made before, none of them timed, all of them checked.
  * @param faultyDecisions   of these, that named a chunk twice or one without room.
  * @param decisionsPerBatch timed in one go; fewer than asked for if the policy is slow.
- * @param decisions         timed.
  * @param failures          of these, that were refused or gave fewer than three.
  * @param nsPerDecision     median of the batches.
  * @param minNsPerDecision  the fastest batch.

@@ -31,9 +31,8 @@ final class TimeRun {
      * How long a measurement may be.
      *
      * @param decisionsPerBatch at most.
-     * @param batchCount        batches.
-     * @param warmUpNs          of the processor, and up to twice as much if {@value TimeRun#WARM_UP_DECISIONS} decisions take longer;
-     *                          three times as much by the clock at most.
+     * @param warmUpNs          of the processor, and up to twice as much if {@value TimeRun#WARM_UP_DECISIONS} decisions take longer; three times as much by the clock
+     *     at most.
      * @param measureNs         for all batches, about.
      */
     record Limits(int decisionsPerBatch, int batchCount, long warmUpNs, long measureNs) {

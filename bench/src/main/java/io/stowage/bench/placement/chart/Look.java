@@ -36,12 +36,7 @@ public final class Look {
 
     private Look() {}
 
-    /**
-     * Colour of a policy.
-     *
-     * @param policy name.
-     * @return the same in every picture.
-     */
+    /** Colour of a policy. */
     public static Color color(final String policy) {
         return COLORS.getOrDefault(policy, OTHERS);
     }
@@ -55,11 +50,7 @@ public final class Look {
         return String.format(Locale.ROOT, value < 10 && value != Math.rint(value) ? "%.1f" : "%,.0f", value);
     }
 
-    /**
-     * Has a chart look like the others.
-     *
-     * @param styler of the chart.
-     */
+    /** Has a chart look like the others. */
     public static void apply(final AxesChartStyler styler) {
         styler.setLocale(Locale.ROOT);
         styler.setChartBackgroundColor(Color.WHITE);

@@ -27,8 +27,6 @@ public final class PlacementCharts {
     /**
      * Writes the pictures of a run.
      *
-     * @param timings   of all policies.
-     * @param fillings  of all policies.
      * @param directory to write to; made where it is not there.
      */
     public static void write(final List<Timing> timings, final List<Filling> fillings, final Path directory) {

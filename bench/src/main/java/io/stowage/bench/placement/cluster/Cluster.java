@@ -5,11 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * All chunks of a cluster of the shape of {@link FleetShape}.
- *
- * @param chunks by index.
- */
+/** All chunks of a cluster of the shape of {@link FleetShape}. */
 public record Cluster(List<ClusterChunk> chunks) {
     private static final int PERCENT = 100;
 
@@ -18,13 +14,7 @@ public record Cluster(List<ClusterChunk> chunks) {
         chunks = List.copyOf(chunks);
     }
 
-    /**
-     * A cluster in which, for any P, P percent of the chunks are full, scattered over racks and sizes.
-     *
-     * @param count of the chunks.
-     * @param seed  of which are full.
-     * @return the same for the same arguments.
-     */
+    /** A cluster in which, for any P, P percent of the chunks are full, scattered over racks and sizes. */
     public static Cluster generate(final int count, final long seed) {
         final FleetShape shape = new FleetShape(count);
         final int[] order = shuffled(count, seed);
@@ -42,8 +32,6 @@ public record Cluster(List<ClusterChunk> chunks) {
      * Numbers in random order.
      *
      * @param count of them, from 0.
-     * @param seed  of the order.
-     * @return a permutation.
      */
     public static int[] shuffled(final int count, final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
@@ -56,29 +44,17 @@ public record Cluster(List<ClusterChunk> chunks) {
         return order;
     }
 
-    /**
-     * How many chunks.
-     *
-     * @return count.
-     */
+    /** How many chunks. */
     public int size() {
         return chunks.size();
     }
 
-    /**
-     * Racks in the order in which they appear.
-     *
-     * @return names.
-     */
+    /** Racks in the order in which they appear. */
     public List<String> racks() {
         return chunks.stream().map(ClusterChunk::rack).distinct().toList();
     }
 
-    /**
-     * Capacity of all chunks.
-     *
-     * @return bytes.
-     */
+    /** Capacity of all chunks, bytes. */
     public long totalBytes() {
         return chunks.stream().mapToLong(ClusterChunk::capacityBytes).sum();
     }
@@ -87,7 +63,6 @@ public record Cluster(List<ClusterChunk> chunks) {
      * Chunks that are not full.
      *
      * @param fullPercent share of the chunks that is full.
-     * @return count.
      */
     public int notFull(final int fullPercent) {
         return (int) chunks.stream().filter(chunk -> !chunk.isFull(fullPercent)).count();

@@ -4,7 +4,6 @@ package io.stowage.bench.placement.cluster;
  * A chunk, alone on its node.
  *
  * @param index         from 0.
- * @param zone          name.
  * @param rack          name, unique in the cluster.
  * @param node          name of its node.
  * @param capacityBytes of its one tier.
@@ -15,17 +14,12 @@ public record ClusterChunk(int index, String zone, String rack, String node, lon
      * Whether this is one of the full chunks.
      *
      * @param fullPercent share of the chunks that is full.
-     * @return full or not.
      */
     public boolean isFull(final int fullPercent) {
         return fullRank < fullPercent;
     }
 
-    /**
-     * Address of the node.
-     *
-     * @return IPv4 address.
-     */
+    /** Address of the node: IPv4 address. */
     public String address() {
         return "10." + (index >>> 16) + '.' + (index >>> 8 & 0xFF) + '.' + (index & 0xFF);
     }

@@ -15,12 +15,7 @@ public final class ClusterFile {
 
     private ClusterFile() {}
 
-    /**
-     * Writes a cluster.
-     *
-     * @param cluster to write.
-     * @param file    to write or replace.
-     */
+    /** Writes a cluster. */
     public static void write(final Cluster cluster, final Path file) {
         final List<String> lines = new ArrayList<>(cluster.size() + 1);
         lines.add(HEADER);
@@ -44,8 +39,6 @@ public final class ClusterFile {
     /**
      * Reads a cluster.
      *
-     * @param file that was written here or elsewhere.
-     * @return the cluster.
      * @throws BenchException where a line is not of this form.
      */
     public static Cluster read(final Path file) {

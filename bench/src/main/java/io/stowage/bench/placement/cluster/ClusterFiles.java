@@ -8,19 +8,13 @@ import java.nio.file.Path;
 /**
  * A cluster and where it is written.
  *
- * @param cluster   itself.
- * @param table     tab separated.
- * @param crushMap  text of a CRUSH map.
- * @param directory of both.
+ * @param crushMap text of a CRUSH map.
  */
 public record ClusterFiles(Cluster cluster, Path table, Path crushMap, Path directory) {
     /**
      * Generates a cluster and writes both files.
      *
-     * @param chunks    of the cluster.
-     * @param seed      of which are full.
      * @param directory to write to; made where it is not there.
-     * @return what was written.
      */
     public static ClusterFiles write(final int chunks, final long seed, final Path directory) {
         final Cluster cluster = Cluster.generate(chunks, seed);

@@ -51,12 +51,7 @@ public final class CrushMap {
         this.scale = scale(cluster);
     }
 
-    /**
-     * Writes a cluster.
-     *
-     * @param cluster to write.
-     * @param file    to write or replace.
-     */
+    /** Writes a cluster. */
     public static void write(final Cluster cluster, final Path file) {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             for (final String line : new CrushMap(cluster).lines()) {

@@ -12,12 +12,7 @@ import java.util.Arrays;
  * @param overfull chunks above 1.
  */
 public record Evenness(double mean, double max, double min, double stddev, long overfull) {
-    /**
-     * Sums utilisations up.
-     *
-     * @param utilisations of the chunks.
-     * @return the sums.
-     */
+    /** Sums utilisations up. */
     public static Evenness of(final double[] utilisations) {
         final double mean = Arrays.stream(utilisations).average().orElse(0);
         double max = 0;
@@ -33,11 +28,7 @@ public record Evenness(double mean, double max, double min, double stddev, long 
         return new Evenness(mean, max, min, Math.sqrt(squares / utilisations.length), overfull);
     }
 
-    /**
-     * The figure that the target is about.
-     *
-     * @return 1 where all chunks are filled to the same share.
-     */
+    /** The figure that the target is about: 1 where all chunks are filled to the same share. */
     public double maxOverMean() {
         return max / mean;
     }

@@ -5,7 +5,6 @@ package io.stowage.bench.placement.figure;
  *
  * @param clusters              how many, each of its own seed.
  * @param requests              that were made.
- * @param refused               of these.
  * @param refusedThoughFeasible of these, refused although enough nodes had room.
  * @param brokenRules           locations on an unusable or overfull chunk or on a node twice.
  */

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param chunks          of the cluster.
  * @param endedBy         why the filling ended, where it was not because the cluster was as full as wanted; else null or "fill".
  * @param decisions       until it ended.
- * @param failures        of these.
  * @param meanUtilisation of the chunks in the end, each counting the same.
  * @param maxUtilisation  of the fullest chunk.
  * @param maxOverMean     that, over the mean.
@@ -45,11 +44,7 @@ public record Filling(
         @Nullable Double skewLater) {
     private static final String AS_WANTED = "fill";
 
-    /**
-     * Whether the cluster was filled as far as was wanted.
-     *
-     * @return false where a policy gave up or took too long.
-     */
+    /** Whether the cluster was filled as far as was wanted: false where a policy gave up or took too long. */
     public boolean isWhole() {
         return endedBy == null || endedBy.equals(AS_WANTED);
     }

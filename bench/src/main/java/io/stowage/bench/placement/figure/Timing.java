@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param chunks            of the cluster.
  * @param fullPercent       share of them that is full.
  * @param decisions         that were measured.
- * @param failures          of these.
  * @param nsPerDecision     median over the batches.
  * @param minNsPerDecision  of the fastest batch.
  * @param cpuNsPerDecision  median of the processor's time: what is left when the waiting for a processor is taken off.
@@ -67,11 +66,7 @@ public record Timing(
                 batches);
     }
 
-    /**
-     * Whether most of the decisions failed, so that the time is that of refusing.
-     *
-     * @return true: no time of decisions.
-     */
+    /** Whether most of the decisions failed, so that the time is that of refusing: true: no time of decisions. */
     public boolean isFailing() {
         return failures * 2 > decisions;
     }

@@ -3,8 +3,6 @@ package io.stowage.bench.placement.figure;
 /**
  * What small sites of unequal nodes hold by one policy, and what of a lost node can be rebuilt. Shares are of the extents that fit.
  *
- * @param policy               its name.
- * @param sites                how many.
  * @param meanPlaced           share placed until the first refusal, with no room kept; mean of the sites.
  * @param worstPlaced          the same, of the worst site.
  * @param sitesBelow99Percent  sites with a share below 0.99.

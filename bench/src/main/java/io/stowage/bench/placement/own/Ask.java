@@ -29,12 +29,7 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
     private static final int PARITY = 3;
     private static final long EXTENT_BYTES = 256L << 20;
 
-    /**
-     * What a name stands for.
-     *
-     * @param name one of the four.
-     * @return the request.
-     */
+    /** What a name stands for. */
     public static Ask named(final String name) {
         return switch (name) {
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
@@ -53,20 +48,12 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
         return new Ask(name, 0, data, parity, segmentBytes, extentsPerRequest);
     }
 
-    /**
-     * Whether only the choice is made.
-     *
-     * @return true: there is no request.
-     */
+    /** Whether only the choice is made: true: there is no request. */
     boolean isChoiceAlone() {
         return name.equals(CHOICE);
     }
 
-    /**
-     * Segments of an extent, each on a node of its own.
-     *
-     * @return count.
-     */
+    /** Segments of an extent, each on a node of its own. */
     public int segments() {
         return replicas + data + parity;
     }

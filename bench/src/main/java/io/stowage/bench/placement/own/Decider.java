@@ -2,12 +2,7 @@ package io.stowage.bench.placement.own;
 
 /** Makes decisions for as long as they are timed. */
 interface Decider extends AutoCloseable {
-    /**
-     * Makes some decisions.
-     *
-     * @param count of them.
-     * @return how many were granted whole.
-     */
+    /** Makes some decisions. */
     int decide(int count);
 
     /** Has none of them count any more, off the clock. */

@@ -39,10 +39,7 @@ public final class FeasibilityCheck {
     /**
      * Checks clusters one after the other.
      *
-     * @param chunks   of each.
-     * @param clusters how many.
-     * @param seed     of the first; the others have the following ones.
-     * @return what was seen.
+     * @param seed of the first; the others have the following ones.
      */
     public static Feasibility run(final int chunks, final int clusters, final long seed) {
         long requests = 0;

@@ -156,11 +156,7 @@ final class OwnCluster implements AutoCloseable {
         rig.apply(buffer, asks.reserve(buffer, WRITER, version, ask, existing, existingCount), sink);
     }
 
-    /**
-     * Asks for a place for the segment that a chunk has lost, beside the others of its extent.
-     *
-     * @return id of a chunk; 0: there is none.
-     */
+    /** Asks for a place for the segment that a chunk has lost, beside the others of its extent: id of a chunk; 0: there is none. */
     int rebuild(final Ask ask, final int lost, final int[] others) {
         final List<Integer> sources =
                 Arrays.stream(others).map(this::id).boxed().toList();

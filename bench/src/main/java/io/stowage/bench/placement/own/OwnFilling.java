@@ -48,11 +48,7 @@ public final class OwnFilling {
     /**
      * Measures.
      *
-     * @param cluster         to fill.
-     * @param share           of its capacity to fill.
      * @param segmentsPerUnit segments that the smallest chunk holds, at least.
-     * @param seed            of which chunks are removed.
-     * @return the figures.
      */
     public static Filling run(final Cluster cluster, final double share, final int segmentsPerUnit, final long seed) {
         final int changed = Math.max(1, cluster.size() * CHANGED_PERCENT / 100);

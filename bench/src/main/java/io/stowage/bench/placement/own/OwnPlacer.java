@@ -23,7 +23,6 @@ public final class OwnPlacer implements Placer {
     /**
      * Makes the site.
      *
-     * @param site      to fill.
      * @param keepsRoom whether new data leaves room for a rebuild, all settings at their defaults; else all room is room.
      */
     public OwnPlacer(final Site site, final boolean keepsRoom) {

@@ -18,9 +18,6 @@ final class Child {
     /**
      * Runs a program.
      *
-     * @param seconds that it may take.
-     * @param command program and arguments.
-     * @return standard output.
      * @throws BenchException if it cannot be started, fails or takes too long.
      */
     static String run(final long seconds, final List<String> command) {

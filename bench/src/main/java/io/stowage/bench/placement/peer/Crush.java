@@ -42,11 +42,7 @@ public final class Crush implements Contestant {
         this.tool = tool;
     }
 
-    /**
-     * Looks for the tool.
-     *
-     * @return the policy, or null where the tool is not on the path.
-     */
+    /** Looks for the tool: the policy, or null where the tool is not on the path. */
     public static @Nullable Crush find() {
         for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             final Path tool = Path.of(folder, TOOL);
@@ -104,10 +100,8 @@ public final class Crush implements Contestant {
     /**
      * Maps objects.
      *
-     * @param files       of the cluster, compiled before.
      * @param fullPercent share of the chunks that is full.
      * @param objects     from 0.
-     * @param show        what is to be printed.
      * @return what was printed, and how long it took.
      */
     Run run(final ClusterFiles files, final int fullPercent, final int objects, final String show) {

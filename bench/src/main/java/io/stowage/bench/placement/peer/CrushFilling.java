@@ -19,15 +19,7 @@ public final class CrushFilling {
 
     private CrushFilling() {}
 
-    /**
-     * Measures.
-     *
-     * @param crush           the tool.
-     * @param files           of the cluster.
-     * @param share           of its capacity to fill.
-     * @param segmentsPerUnit segments that the smallest chunk holds.
-     * @return the figures.
-     */
+    /** Measures. */
     public static Filling run(
             final Crush crush, final ClusterFiles files, final double share, final int segmentsPerUnit) {
         final Cluster cluster = files.cluster();

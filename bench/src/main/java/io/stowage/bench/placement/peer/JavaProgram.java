@@ -33,13 +33,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         main = List.copyOf(main);
     }
 
-    /**
-     * A policy of this program.
-     *
-     * @param name of it.
-     * @param more arguments that only this program takes.
-     * @return to be timed.
-     */
+    /** A policy of this program. */
     public Contestant contestant(final String name, final String... more) {
         return new Contestant() {
             @Override
@@ -60,14 +54,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         };
     }
 
-    /**
-     * Runs the program once.
-     *
-     * @param type      of what it prints.
-     * @param arguments behind the first ones.
-     * @param <T>       of the figures.
-     * @return the figures.
-     */
+    /** Runs the program once. */
     <T> T run(final Class<T> type, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -20,8 +20,6 @@ public final class PeerBuild {
     /**
      * Builds the module unless it is built and no older than its sources.
      *
-     * @param progress told that it takes a while.
-     * @return class path of the program.
      * @throws BenchException with the reason, if there is none.
      */
     public static String classPath(final PrintStream progress) {

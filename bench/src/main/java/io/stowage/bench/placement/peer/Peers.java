@@ -9,7 +9,6 @@ import java.util.List;
  * The policies of other systems that run in a JVM, as the program of {@code bench/peers} prints them.
  *
  * @param program which knows them.
- * @param all     of them.
  * @param seed    of what the program draws.
  */
 public record Peers(JavaProgram program, List<Peer> all, long seed) {
@@ -23,9 +22,6 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     /**
      * Asks the program which policies it has.
      *
-     * @param classPath of the program.
-     * @param seed      of what it draws.
-     * @return all of them.
      * @throws BenchException if it does not run.
      */
     public static Peers of(final String classPath, final long seed) {
@@ -34,11 +30,7 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
         return new Peers(new JavaProgram(classPath, List.of(), List.of(MAIN)), list.peers(), seed);
     }
 
-    /**
-     * The policies, to be timed.
-     *
-     * @return in the order of the program.
-     */
+    /** The policies, to be timed. */
     public List<Contestant> contestants() {
         return all.stream()
                 .map(peer -> program.contestant(peer.peer(), "time", "--seed", String.valueOf(seed)))
@@ -48,12 +40,7 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     /**
      * Fills an empty cluster.
      *
-     * @param peer            policy.
-     * @param files           of the cluster.
-     * @param share           of its capacity to fill.
-     * @param segmentsPerUnit segments that the smallest chunk holds.
-     * @param refreshEvery    decisions after which the policy sees again how full chunks are.
-     * @return the figures.
+     * @param refreshEvery decisions after which the policy sees again how full chunks are.
      * @throws BenchException if it did not work.
      */
     public Filling fill(
@@ -82,7 +69,6 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     /**
      * A policy.
      *
-     * @param peer              its name.
      * @param version           of the program it comes from.
      * @param considersCapacity whether it looks at how full chunks are.
      * @param promisedRacks     on how many racks it wants three replicas to be.

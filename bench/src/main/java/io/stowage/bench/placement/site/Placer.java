@@ -2,11 +2,7 @@ package io.stowage.bench.placement.site;
 
 /** A policy at work on one site. Nodes are named by their index. */
 public interface Placer extends AutoCloseable {
-    /**
-     * Places one more extent.
-     *
-     * @return the nodes of its segments; none: refused.
-     */
+    /** Places one more extent: the nodes of its segments; none: refused. */
     int[] place();
 
     /**

@@ -65,11 +65,7 @@ public enum Rule {
     /** A node for one more segment, or {@link RuledPlacer#NONE}. */
     abstract int choose(RuledPlacer site, SplittableRandom random);
 
-    /**
-     * For people.
-     *
-     * @return the rule, and who has it.
-     */
+    /** For people. */
     public String title() {
         return title;
     }
@@ -79,11 +75,7 @@ public enum Rule {
         return isStoppedByOne;
     }
 
-    /**
-     * How room for a rebuild is left.
-     *
-     * @return words.
-     */
+    /** How room for a rebuild is left. */
     public String roomKept() {
         return (isStoppedByOne ? "all stop once one is " : "each stops when ") + FULL_PERCENT + " % full";
     }

@@ -24,8 +24,6 @@ public final class RuledPlacer implements Placer {
     /**
      * Starts on an empty site.
      *
-     * @param rule      to choose by.
-     * @param site      to fill.
      * @param keepsRoom whether new data stops at the full ratio.
      */
     public RuledPlacer(final Rule rule, final Site site, final boolean keepsRoom) {

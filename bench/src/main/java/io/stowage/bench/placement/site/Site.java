@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
  * Some unequal nodes, and the kind of the extents that they are to hold. Node i stands in zone {@code i % zones}.
  *
  * @param rooms  segments that each node holds.
- * @param zones  how many.
  * @param data   replicas, or k of EC(k,m).
  * @param parity 0, or m of EC(k,m).
  */
@@ -27,12 +26,7 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
         rooms = List.copyOf(rooms);
     }
 
-    /**
-     * Any site with a node more than an extent needs, so that a lost one can be rebuilt.
-     *
-     * @param seed of everything.
-     * @return the same for the same seed.
-     */
+    /** Any site with a node more than an extent needs, so that a lost one can be rebuilt. */
     public static Site random(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int[] kind = KINDS[random.nextInt(KINDS.length)];
@@ -47,30 +41,17 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
                 kind[1]);
     }
 
-    /**
-     * Equal nodes for three replicas.
-     *
-     * @param nodes how many.
-     * @return a site of one zone.
-     */
+    /** Equal nodes for three replicas. */
     public static Site equal(final int nodes) {
         return new Site(Collections.nCopies(nodes, LARGEST_ROOM), 1, 3, 0);
     }
 
-    /**
-     * Segments of an extent, each on a node of its own.
-     *
-     * @return count.
-     */
+    /** Segments of an extent, each on a node of its own. */
     public int width() {
         return data + parity;
     }
 
-    /**
-     * Extents that fit, if every choice is right.
-     *
-     * @return count.
-     */
+    /** Extents that fit, if every choice is right. */
     public long fitting() {
         return FittingExtents.count(rooms.stream().mapToLong(Integer::longValue).toArray(), rooms.size(), width());
     }

@@ -29,9 +29,7 @@ public final class SiteComparison {
         /**
          * Opens a site.
          *
-         * @param site      to fill.
          * @param keepsRoom whether new data leaves room for the rebuild of a node.
-         * @return the policy at work.
          */
         Placer open(Site site, boolean keepsRoom);
     }
@@ -43,11 +41,7 @@ public final class SiteComparison {
     /**
      * Measures one policy.
      *
-     * @param policy   its name.
      * @param roomKept how it leaves room for a rebuild.
-     * @param sites    to fill one after the other.
-     * @param opener   of the policy.
-     * @return the figures.
      */
     public static UnequalSites run(
             final String policy, final String roomKept, final List<Site> sites, final Opener opener) {

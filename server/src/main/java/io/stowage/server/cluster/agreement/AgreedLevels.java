@@ -11,11 +11,7 @@ final class AgreedLevels {
     private final long[] positions;
     private final int[] levels;
 
-    /**
-     * Nobody has told anything.
-     *
-     * @param members how many there are.
-     */
+    /** Nobody has told anything. */
     AgreedLevels(final int members) {
         positions = new long[members];
         levels = new int[members];
@@ -27,7 +23,6 @@ final class AgreedLevels {
      *
      * @param member   number of the member, from 0; -1: none of them.
      * @param position of the log at which it does.
-     * @param level    newest one that it agrees to.
      */
     void told(final int member, final long position, final int level) {
         if (member >= 0) {

@@ -41,7 +41,6 @@ public final class DivergenceMark {
     /**
      * Refuses a folder that has one.
      *
-     * @param directory of the member.
      * @throws ServerException if there is one; the message repeats it and says what to do.
      */
     public static void requireNone(final Path directory) {

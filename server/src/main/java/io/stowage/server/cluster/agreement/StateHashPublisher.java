@@ -64,8 +64,7 @@ public final class StateHashPublisher implements AutoCloseable {
      * Waits for something to tell. Without a secret for members, where others have secrets, it tells nothing. A member that is alone has no state to compare, but
      * its log too tells when the rules change, unless it holds them.
      *
-     * @param ctx   of the member, whose media driver runs.
-     * @param names where members are.
+     * @param ctx of the member, whose media driver runs.
      * @return to be closed before the media driver.
      */
     public static StateHashPublisher start(final ClusterMemberContext ctx, final MemberNames names) {

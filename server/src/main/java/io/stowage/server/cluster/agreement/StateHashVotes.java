@@ -92,9 +92,7 @@ final class StateHashVotes {
     /**
      * Without votes.
      *
-     * @param members  how many there are.
-     * @param self     number of this member, from 0.
-     * @param ownRules hash of its rules.
+     * @param self number of this member, from 0.
      */
     StateHashVotes(final int members, final int self, final long ownRules) {
         this.members = members;
@@ -121,11 +119,7 @@ final class StateHashVotes {
     /**
      * A member tells its hash. The first one stands; by which rules it was found may be told once more in each term.
      *
-     * @param member   number of the member, from 0; -1: none of them.
-     * @param position of the log.
-     * @param hash     of its state there.
-     * @param rules    hash of its rules.
-     * @return what this has led to.
+     * @param member number of the member, from 0; -1: none of them.
      */
     Outcome vote(final int member, final long position, final long hash, final long rules) {
         final Ballot ballot = ballotAt(position);

@@ -97,11 +97,7 @@ final class ChunkFrames {
         return encoder.framesCount(MAX_FRAMES);
     }
 
-    /**
-     * Hands out the frames of a message.
-     *
-     * @return false where the message is not what it says; no frame was handed out then.
-     */
+    /** Hands out the frames of a message: false where the message is not what it says; no frame was handed out then. */
     static boolean forEach(final DirectBuffer buffer, final int offset, final int length, final Handler handler) {
         if (length < HEADER_LENGTH) {
             return false;

@@ -42,7 +42,6 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
     /**
      * Opens it. A port in use is no reason not to serve: chunks reach the cluster by their streams too.
      *
-     * @param ctx          of the member.
      * @param own          address of the member; null: its name leads to none.
      * @param position     of the journal, as far as this member has applied it.
      * @param errorHandler told what is not a client's fault.

@@ -51,12 +51,9 @@ public final class HandOverHost implements AutoCloseable {
     /**
      * Waits for a service that wants to hand over.
      *
-     * @param ctx              of the member.
-     * @param clusterDirectory of its consensus module.
-     * @param handOver         where the service says so.
-     * @param core             to be taken out, and brought back.
-     * @param failed           told what went wrong on the way, which ends the member.
-     * @param terminated       told that the member ended by it.
+     * @param core       to be taken out, and brought back.
+     * @param failed     told what went wrong on the way, which ends the member.
+     * @param terminated told that the member ended by it.
      * @return to be closed before the core.
      */
     public static HandOverHost start(

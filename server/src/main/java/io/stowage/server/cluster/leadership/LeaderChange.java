@@ -26,11 +26,7 @@ public final class LeaderChange {
     /**
      * The parts of a member for which it matters who leads.
      *
-     * @param memberId    of this member.
-     * @param engine      of it.
-     * @param replies     which the leader alone sends.
      * @param hashes      of the members' states, which are compared where a term begins.
-     * @param leadership  to let another member lead.
      * @param maintenance of the node on which this member stands.
      * @param chunkFeed   by which the leader speaks with chunks in datagrams; null where there is none.
      */
@@ -54,8 +50,6 @@ public final class LeaderChange {
     /**
      * A member was elected, this one or another; every member reads it in the log.
      *
-     * @param leader      id of the member.
-     * @param termId      of its time as the leader.
      * @param logPosition from which it leads, in the replicated log.
      */
     public void beginTerm(final int leader, final long termId, final long logPosition) {

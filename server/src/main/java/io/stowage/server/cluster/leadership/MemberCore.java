@@ -17,12 +17,7 @@ public final class MemberCore implements AutoCloseable {
     /** Opens what takes part, and keeps each part to be closed in the opposite order. */
     @FunctionalInterface
     public interface Launcher {
-        /**
-         * Opens it.
-         *
-         * @param opened to keep it in.
-         * @return the consensus module, which is opened last.
-         */
+        /** Opens it: the consensus module, which is opened last. */
         ConsensusModule launch(ResourceStack opened);
     }
 

@@ -19,12 +19,7 @@ final class LivingMembers implements LongSupplier {
     private final File clusterDirectory;
     private final BooleanSupplier isLeader;
 
-    /**
-     * The members as one of them knows them.
-     *
-     * @param clusterDirectory of that member.
-     * @param isLeader         whether it leads.
-     */
+    /** The members as one of them knows them. */
     LivingMembers(final File clusterDirectory, final BooleanSupplier isLeader) {
         this.clusterDirectory = clusterDirectory;
         this.isLeader = isLeader;

@@ -45,10 +45,8 @@ final class LogPurge {
     /**
      * One pass.
      *
-     * @param archive    of this member.
      * @param recordings of this member, as they are now.
      * @param needed     position from which on another member needs the log; {@link #UNBOUNDED}: none does.
-     * @return what was done.
      */
     Outcome run(final AeronArchive archive, final RecordingLog recordings, final long needed) {
         final RecordedLog log = RecordedLog.in(archive);

@@ -53,9 +53,7 @@ public final class LogReach implements AutoCloseable {
     /**
      * Looks at what this member has, before its consensus module starts.
      *
-     * @param archive          how to reach the member's own, which runs.
-     * @param clusterDirectory with its recording log.
-     * @param ctx              of the member.
+     * @param archive how to reach the member's own, which runs.
      * @return position up to which it has the log; 0 where it has none.
      * @throws ServerException if it has not all that a start needs.
      */
@@ -114,7 +112,6 @@ public final class LogReach implements AutoCloseable {
     /**
      * Starts to ask the others.
      *
-     * @param ctx           of the member.
      * @param archive       how to reach its own.
      * @param end           position up to which it has the log.
      * @param onUnreachable told if the others begin after it.

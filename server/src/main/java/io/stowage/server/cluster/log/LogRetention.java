@@ -52,12 +52,10 @@ public final class LogRetention implements AutoCloseable {
     /**
      * Starts to look.
      *
-     * @param ctx              with what is to stay.
-     * @param archive          how to reach that of this process.
-     * @param clusterDirectory with the member's recording log.
-     * @param snapshots        that this member took part in since its start.
-     * @param isLeader         whether it leads, and so knows what the others need.
-     * @param errorHandler     told what went wrong; it is tried again.
+     * @param archive      how to reach that of this process.
+     * @param snapshots    that this member took part in since its start.
+     * @param isLeader     whether it leads, and so knows what the others need.
+     * @param errorHandler told what went wrong; it is tried again.
      * @return to be closed before the archive.
      */
     public static LogRetention start(

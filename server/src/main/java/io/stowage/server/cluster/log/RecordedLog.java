@@ -33,7 +33,6 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
      * @param archiveEndpoint    host:port of the archive.
      * @param host               of this machine, as the archive reaches it.
      * @param timeoutNs          how long to wait for a connection, and for each answer, nanoseconds.
-     * @param credentials        of a member or an operator.
      * @return what it keeps; null where nobody answers there, or where it is not told.
      */
     public static @Nullable RecordedLog ask(
@@ -85,12 +84,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .errorHandler(repeatedByTheCall -> {}));
     }
 
-    /**
-     * How to reach an archive of this process; that of a member asks for credentials too.
-     *
-     * @param aeronDirectoryName of its media driver.
-     * @return not concluded.
-     */
+    /** How to reach an archive of this process; that of a member asks for credentials too. */
     public static AeronArchive.Context localContext(final String aeronDirectoryName) {
         return new AeronArchive.Context()
                 .aeronDirectoryName(aeronDirectoryName)
@@ -101,12 +95,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .errorHandler(repeatedByTheCall -> {});
     }
 
-    /**
-     * Looks into an archive: the newest recording of the log counts, for one that was begun before was given up.
-     *
-     * @param archive connected.
-     * @return what it keeps.
-     */
+    /** Looks into an archive: the newest recording of the log counts, for one that was begun before was given up. */
     public static RecordedLog in(final AeronArchive archive) {
         final List<RecordedLog> found = new ArrayList<>();
         archive.listRecordings(

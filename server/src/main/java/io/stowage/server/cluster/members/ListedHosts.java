@@ -20,22 +20,12 @@ public record ListedHosts(long generation, SortedMap<Integer, String> hosts) {
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
     }
 
-    /**
-     * Keeps what is given.
-     *
-     * @param generation of the list.
-     * @param hosts      by member, in any order.
-     */
+    /** Keeps what is given. */
     public ListedHosts(final long generation, final Map<Integer, String> hosts) {
         this(generation, new TreeMap<>(hosts));
     }
 
-    /**
-     * Where a member's name leads.
-     *
-     * @param member id.
-     * @return a name or an address; empty: to where the name itself leads, or the list does not know the member.
-     */
+    /** Where a member's name leads: a name or an address; empty: to where the name itself leads, or the list does not know the member. */
     public String host(final int member) {
         return hosts.getOrDefault(member, "");
     }

@@ -34,7 +34,6 @@ public final class MemberListFile {
     /**
      * Reads it.
      *
-     * @param directory of the member.
      * @return the list; {@link ListedHosts#NONE} where there is none.
      * @throws ServerException if it cannot be read.
      */
@@ -57,7 +56,6 @@ public final class MemberListFile {
      * Puts a list in place of the one that is there.
      *
      * @param directory of the member, or one that becomes it.
-     * @param list      to keep.
      * @throws IOException if it cannot be written; the one before is still there then.
      */
     public static void write(final Path directory, final ListedHosts list) throws IOException {

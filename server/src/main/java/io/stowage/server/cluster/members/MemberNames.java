@@ -20,32 +20,18 @@ public final class MemberNames implements NameResolverAgent {
     private volatile ListedHosts list = ListedHosts.NONE;
     private volatile Map<String, String> hosts = Map.of();
 
-    /**
-     * Of the members of one cluster.
-     *
-     * @param members as configured.
-     * @param list    that is known so far.
-     */
+    /** Of the members of one cluster. */
     public MemberNames(final MemberEndpoints members, final ListedHosts list) {
         this.members = members;
         accept(list);
     }
 
-    /**
-     * The newest list.
-     *
-     * @return the list; {@link ListedHosts#NONE} before the first.
-     */
+    /** The newest list: the list; {@link ListedHosts#NONE} before the first. */
     public ListedHosts list() {
         return list;
     }
 
-    /**
-     * Where a member is.
-     *
-     * @param member id.
-     * @return host of the list, or the member's own name.
-     */
+    /** Where a member is: host of the list, or the member's own name. */
     public String host(final int member) {
         final String listed = list.host(member);
         return listed.isEmpty() ? members.member(member).host() : listed;

@@ -50,10 +50,8 @@ public final class MembersQuery {
     /**
      * Asks, and waits for the answer.
      *
-     * @param clusterDirectory of the member's consensus module.
-     * @param timeoutMs        how long to wait, milliseconds.
-     * @return what the member knows, with {@link ClusterMembership#activeMembersStr} left out, and {@link #NO_LEADER} where it is in an
-     *     election; null where it gives no answer: it does not run, it starts, or it ends.
+     * @return what the member knows, with {@link ClusterMembership#activeMembersStr} left out, and {@link #NO_LEADER} where it is in an election; null where it gives
+     *     no answer: it does not run, it starts, or it ends.
      */
     public static @Nullable ClusterMembership ask(final File clusterDirectory, final long timeoutMs) {
         try (ClusterMarkFile mark = new ClusterMarkFile(
@@ -71,7 +69,6 @@ public final class MembersQuery {
     /**
      * Whether a member takes part in an election. Before others are there, its consensus module answers nobody: this is how it is known then.
      *
-     * @param aeronDirectory of a media driver that runs.
      * @return false also where it has no member.
      */
     public static boolean isInElection(final String aeronDirectory) {

@@ -44,11 +44,8 @@ public final class MoveWatch implements AutoCloseable {
     /**
      * Notes where the member listens, before it hears of newer lists.
      *
-     * @param ctx              of the member.
-     * @param names            with the list that it has kept, and where newer ones are seen.
-     * @param clusterDirectory of its consensus module.
-     * @param isLeader         whether it leads.
-     * @param onMoved          told once, with the host to which it has moved.
+     * @param names   with the list that it has kept, and where newer ones are seen.
+     * @param onMoved told once, with the host to which it has moved.
      * @throws ServerException if the list that it has kept has it elsewhere, or at a host that is not known here.
      */
     public MoveWatch(
@@ -89,11 +86,7 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts to watch.
-     *
-     * @return this, to be closed before the consensus module.
-     */
+    /** Starts to watch: this, to be closed before the consensus module. */
     public MoveWatch start() {
         task.start();
         return this;

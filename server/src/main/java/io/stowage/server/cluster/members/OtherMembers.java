@@ -16,8 +16,7 @@ public final class OtherMembers {
     /**
      * Of one member.
      *
-     * @param clusterDirectory of its consensus module.
-     * @param timeoutNs        how long to wait for its answer, nanoseconds.
+     * @param timeoutNs how long to wait for its answer, nanoseconds.
      */
     public OtherMembers(final File clusterDirectory, final long timeoutNs) {
         this.clusterDirectory = clusterDirectory;

@@ -30,8 +30,7 @@ final class JournalComparison implements JournalEntryHandler, AutoCloseable {
     /**
      * Compares nothing yet.
      *
-     * @param reader      that stands where the replay begins; closed with this.
-     * @param endPosition of the journal.
+     * @param reader that stands where the replay begins; closed with this.
      */
     JournalComparison(final JournalReader reader, final long endPosition) {
         this.reader = reader;

@@ -48,10 +48,8 @@ public final class MemberJournal implements AutoCloseable {
     /**
      * A journal that takes nothing before it is opened.
      *
-     * @param settings     a context that was not concluded, each time that it is asked.
-     * @param lock         on the directory.
-     * @param errorHandler told why the journal ended.
-     * @param fault        asked now and then why it has to end, where somebody else found out; null: it goes on.
+     * @param settings a context that was not concluded, each time that it is asked.
+     * @param fault    asked now and then why it has to end, where somebody else found out; null: it goes on.
      */
     public MemberJournal(
             final Supplier<Journal.Context> settings,
@@ -68,7 +66,6 @@ public final class MemberJournal implements AutoCloseable {
      * Begins where the state stands. A journal that ends before is set aside: it cannot be continued without a gap. So is one that is
      * damaged, as it may be after a loss of power: what it held is in the cluster's log.
      *
-     * @param position of the state.
      * @throws JournalException if the journal cannot be opened.
      */
     void open(final long position) {
@@ -149,11 +146,7 @@ public final class MemberJournal implements AutoCloseable {
         return opened;
     }
 
-    /**
-     * Notes by which rules the log is decided, before an entry says so.
-     *
-     * @param level of the rules.
-     */
+    /** Notes by which rules the log is decided, before an entry says so. */
     void level(final int level) {
         lock.level(level);
     }
@@ -161,12 +154,7 @@ public final class MemberJournal implements AutoCloseable {
     /**
      * Takes an entry, before it is applied.
      *
-     * @param position    after it.
-     * @param timestampMs of it.
-     * @param sessionId   that sent it; 0 for the host.
-     * @param buffer      with the frame.
-     * @param offset      of the frame.
-     * @param length      of the frame, bytes.
+     * @param sessionId that sent it; 0 for the host.
      * @throws ServerException if the journal has another entry there.
      */
     void append(
@@ -231,11 +219,7 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /**
-     * Writes what was taken.
-     *
-     * @return 1 if there was something.
-     */
+    /** Writes what was taken: 1 if there was something. */
     int commit() {
         final JournalAppender target = appender;
         if (target == null || !isBatchOpen) {
@@ -250,12 +234,7 @@ public final class MemberJournal implements AutoCloseable {
         return 1;
     }
 
-    /**
-     * Writes what was taken, and looks at the disk now and then.
-     *
-     * @param nowNs time, nanoseconds.
-     * @return how much was done.
-     */
+    /** Writes what was taken, and looks at the disk now and then. */
     int work(final long nowNs) {
         final int workCount = commit();
         final JournalAppender target = appender;

@@ -19,7 +19,6 @@ final class MemberSnapshotWriter {
          * One frame, valid during the call.
          *
          * @param buffer with the frame at 0.
-         * @param length of the frame, bytes.
          */
         void onFrame(DirectBuffer buffer, int length);
     }

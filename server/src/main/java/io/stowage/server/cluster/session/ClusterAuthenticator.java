@@ -66,15 +66,7 @@ public final class ClusterAuthenticator implements Authenticator {
         }
     }
 
-    /**
-     * An authenticator of one member.
-     *
-     * @param clusterId of the member.
-     * @param rulesHash of the member.
-     * @param settings  secrets and bounds.
-     * @param isLocal   whether all members are on loopback.
-     * @param isStarted whether this member has a state.
-     */
+    /** An authenticator of one member. */
     public ClusterAuthenticator(
             final UUID clusterId,
             final long rulesHash,

@@ -21,12 +21,7 @@ public final class MemberFrames {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(256);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
 
-    /**
-     * Frames of one member.
-     *
-     * @param clusterId of the cluster.
-     * @param sender    as whom it speaks.
-     */
+    /** Frames of one member. */
     MemberFrames(final UUID clusterId, final int sender) {
         this.clusterId = clusterId;
         this.sender = sender;

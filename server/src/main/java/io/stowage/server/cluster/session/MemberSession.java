@@ -51,11 +51,9 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     /**
      * Begins to look for the leader.
      *
-     * @param ctx       of the member.
-     * @param own       address of this member: no name is taken as the place to answer a session at ({@link ResponseChannel}).
-     * @param aeron     client; stays open.
-     * @param timeoutNs of the search.
-     * @param lastId    number of the last message before its first.
+     * @param own    address of this member: no name is taken as the place to answer a session at ({@link ResponseChannel}).
+     * @param aeron  client; stays open.
+     * @param lastId number of the last message before its first.
      */
     public MemberSession(
             final ClusterMemberContext ctx,

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * Who a session is, as the leader found it: the log carries it to all members with the opening of the session.
  *
  * @param clusterHigh high half of the leader's cluster UUID.
- * @param clusterLow  low half.
  * @param seed        of the cluster, should this be its first session.
  * @param rulesHash   of the leader.
  * @param role        that was proved.

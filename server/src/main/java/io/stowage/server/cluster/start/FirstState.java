@@ -10,13 +10,7 @@ import java.nio.file.Path;
 public final class FirstState {
     private FirstState() {}
 
-    /**
-     * Reads it from snapshot and journal.
-     *
-     * @param server data directory, which nobody writes to.
-     * @param limits that hold it.
-     * @return its state, without the places of members that it may have known; to be closed.
-     */
+    /** Reads it from snapshot and journal: its state, without the places of members that it may have known; to be closed. */
     public static Engine load(final Path server, final Limits limits) {
         final Engine engine = new SnapshotStore(server).restore(limits).engine();
         boolean isWhole = false;

@@ -22,8 +22,6 @@ public final class MemberNumberFile {
     /**
      * Refuses the directory of another member. One without a number, or without what a member remembers, is nobody's.
      *
-     * @param directory of the member, locked.
-     * @param member    number by its configuration.
      * @throws ServerException if it belongs to another one, or that cannot be told.
      */
     static void require(final Path directory, final int member) {
@@ -47,8 +45,6 @@ public final class MemberNumberFile {
     /**
      * Makes a directory a member's.
      *
-     * @param directory of the member.
-     * @param member    its number.
      * @throws ServerException if it cannot be written.
      */
     public static void keep(final Path directory, final int member) {

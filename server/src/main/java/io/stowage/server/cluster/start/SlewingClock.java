@@ -20,12 +20,7 @@ final class SlewingClock implements ClusterClock {
     private long lastNs;
     private long timeNs;
 
-    /**
-     * Begins with the machine's time.
-     *
-     * @param epochClock that may be set.
-     * @param nanoClock  that may not.
-     */
+    /** Begins with the machine's time. */
     SlewingClock(final EpochClock epochClock, final NanoClock nanoClock) {
         this.epochClock = epochClock;
         this.nanoClock = nanoClock;

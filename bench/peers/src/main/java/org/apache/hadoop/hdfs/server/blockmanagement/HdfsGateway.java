@@ -18,13 +18,7 @@ public final class HdfsGateway {
     private final NetworkTopology topology;
     private final BlockPlacementPolicy policy;
 
-    /**
-     * With the policy that the configuration names.
-     *
-     * @param configuration of the name node.
-     * @param statistics    of the cluster, for the load.
-     * @param topology      where nodes are added.
-     */
+    /** With the policy that the configuration names. */
     public HdfsGateway(
             final Configuration configuration, final FSClusterStats statistics, final NetworkTopology topology) {
         this.topology = topology;
@@ -32,21 +26,12 @@ public final class HdfsGateway {
                 .getPolicy(BlockType.CONTIGUOUS);
     }
 
-    /**
-     * The policy for replicated blocks.
-     *
-     * @return the policy.
-     */
+    /** The policy for replicated blocks. */
     public BlockPlacementPolicy policy() {
         return policy;
     }
 
-    /**
-     * Registers a data node.
-     *
-     * @param node    to be known.
-     * @param storage its only volume.
-     */
+    /** Registers a data node. */
     public void register(final DatanodeDescriptor node, final DatanodeStorage storage) {
         topology.add(node);
         nodesOfHost.add(node);
@@ -54,22 +39,12 @@ public final class HdfsGateway {
         node.setAlive(true);
     }
 
-    /**
-     * Takes a heartbeat.
-     *
-     * @param node         that sent it.
-     * @param report       of its only volume.
-     * @param xceiverCount its load.
-     */
+    /** Takes a heartbeat. */
     public void heartbeat(final DatanodeDescriptor node, final StorageReport report, final int xceiverCount) {
         node.updateHeartbeat(new StorageReport[] {report}, 0, 0, xceiverCount, 0, null);
     }
 
-    /**
-     * Counts a block as received that was scheduled before.
-     *
-     * @param node that received it.
-     */
+    /** Counts a block as received that was scheduled before. */
     public void received(final DatanodeDescriptor node) {
         node.decrementBlocksScheduled(StorageType.DISK);
     }
