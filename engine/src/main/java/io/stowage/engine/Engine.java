@@ -33,11 +33,7 @@ public final class Engine implements AutoCloseable {
     private long timestampMs;
     private long commandCount;
 
-    /**
-     * Takes all memory and starts empty, as a log begins: at the first level of the rules.
-     *
-     * @param limits that size the tables.
-     */
+    /** Takes all memory and starts empty, as a log begins: at the first level of the rules. */
     public Engine(final Limits limits) {
         this(limits, RulesLevel.V0_1);
     }
@@ -45,8 +41,7 @@ public final class Engine implements AutoCloseable {
     /**
      * Takes all memory and starts empty, at a level of the rules: for simulations and benchmarks, whose logs no released version wrote.
      *
-     * @param limits that size the tables.
-     * @param level  of {@link RulesLevel}.
+     * @param level of {@link RulesLevel}.
      */
     public Engine(final Limits limits, final int level) {
         final Replies replies = new Replies();
@@ -79,10 +74,6 @@ public final class Engine implements AutoCloseable {
      * @param entryPosition    in the log, after the entry; grows from entry to entry.
      * @param entryTimestampMs time of the entry by the log's clock, milliseconds.
      * @param sessionId        session that sent the command; 0: the host.
-     * @param buffer           with the frame.
-     * @param offset           of the frame.
-     * @param length           of the frame, bytes.
-     * @param sink             for replies and events.
      */
     public void onEntry(
             final long entryPosition,
@@ -109,11 +100,7 @@ public final class Engine implements AutoCloseable {
      * @param entryPosition    in the log, after the entry; grows from entry to entry.
      * @param entryTimestampMs time of the entry by the log's clock, milliseconds.
      * @param sessionId        session that sent the command; 0: the host.
-     * @param buffer           with the frame.
-     * @param offset           of the frame.
-     * @param length           of the frame, bytes.
      * @param extent           of each item, from 0: the one whose runners-up are wanted.
-     * @return how it came about.
      * @throws IllegalArgumentException if the entry is no reservation; it was not applied then.
      */
     public Explanation explain(
@@ -150,11 +137,7 @@ public final class Engine implements AutoCloseable {
      * Answers a keepalive that would change nothing but the time at which its chunk was heard; changes nothing. The host keeps in mind who was heard, and
      * tells it by a {@code ChunksHeard} before the next {@code Tick}.
      *
-     * @param sessionId session that sent it.
-     * @param buffer    with a frame for this cluster, whose sender was checked.
-     * @param offset    of the frame.
-     * @param length    of the frame, bytes.
-     * @param sink      for the reply.
+     * @param buffer with a frame for this cluster, whose sender was checked.
      * @return row of the chunk; -1: there was no answer, and the frame belongs into the log.
      */
     public int answerQuietly(
@@ -163,15 +146,7 @@ public final class Engine implements AutoCloseable {
         return commands.answerQuietly(command);
     }
 
-    /**
-     * Answers a query from the state; changes nothing.
-     *
-     * @param sessionId session that asks.
-     * @param buffer    with the frame.
-     * @param offset    of the frame.
-     * @param length    of the frame, bytes.
-     * @param sink      for the reply.
-     */
+    /** Answers a query from the state; changes nothing. */
     public void onQuery(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length, final ReplySink sink) {
         command.wrap(position, timestampMs, sessionId, buffer, offset, length, sink);
@@ -187,24 +162,12 @@ public final class Engine implements AutoCloseable {
         queries.levelHeldBy(members);
     }
 
-    /**
-     * Whether a message asks and changes nothing.
-     *
-     * @param templateId of the message.
-     * @return true for queries, which are not logged.
-     */
+    /** Whether a message asks and changes nothing: true for queries, which are not logged. */
     public static boolean isQuery(final int templateId) {
         return Templates.isQuery(templateId);
     }
 
-    /**
-     * Which message a frame is.
-     *
-     * @param buffer with the frame.
-     * @param offset of the frame.
-     * @param length of the frame, bytes.
-     * @return template id, or -1 if the frame is too short or of another schema.
-     */
+    /** Which message a frame is: template id, or -1 if the frame is too short or of another schema. */
     public static int templateId(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH
                 || Frame.schemaId(buffer, offset) != MessageHeaderDecoder.SCHEMA_ID) {
@@ -213,11 +176,7 @@ public final class Engine implements AutoCloseable {
         return Frame.templateId(buffer, offset);
     }
 
-    /**
-     * Whether the cluster has an identity.
-     *
-     * @return true once a ClusterStart was applied.
-     */
+    /** Whether the cluster has an identity: true once a ClusterStart was applied. */
     public boolean isStarted() {
         return tables.cluster.isStarted();
     }
@@ -227,83 +186,47 @@ public final class Engine implements AutoCloseable {
         return tables.cluster.peekChunkId();
     }
 
-    /**
-     * By which rules the log is decided now.
-     *
-     * @return level of {@link RulesLevel}.
-     */
+    /** By which rules the log is decided now: level of {@link RulesLevel}. */
     public int level() {
         return tables.cluster.level();
     }
 
-    /**
-     * High half of the cluster's UUID.
-     *
-     * @return 64 bits.
-     */
+    /** High half of the cluster's UUID: 64 bits. */
     public long clusterHigh() {
         return tables.cluster.clusterHigh();
     }
 
-    /**
-     * Low half of the cluster's UUID.
-     *
-     * @return 64 bits.
-     */
+    /** Low half of the cluster's UUID: 64 bits. */
     public long clusterLow() {
         return tables.cluster.clusterLow();
     }
 
-    /**
-     * Position of the last entry applied.
-     *
-     * @return bytes of the log.
-     */
+    /** Position of the last entry applied: bytes of the log. */
     public long position() {
         return position;
     }
 
-    /**
-     * Time of the last entry applied.
-     *
-     * @return milliseconds.
-     */
+    /** Time of the last entry applied, milliseconds. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /**
-     * Entries applied since the log began.
-     *
-     * @return how many.
-     */
+    /** Entries applied since the log began. */
     public long commands() {
         return commandCount;
     }
 
-    /**
-     * Off-heap memory of all tables.
-     *
-     * @return bytes.
-     */
+    /** Off-heap memory of all tables, bytes. */
     public long memoryBytes() {
         return tables.memory.allocatedBytes();
     }
 
-    /**
-     * The memory itself, for a host that wants it locked.
-     *
-     * @return read-only views of all of it, valid until {@link #close()}.
-     */
+    /** The memory itself, for a host that wants it locked: read-only views of all of it, valid until {@link #close()}. */
     public List<MemorySegment> memory() {
         return tables.memory.segments();
     }
 
-    /**
-     * Tells how full each table is, in the order of a snapshot.
-     *
-     * @param visitor to tell.
-     */
+    /** Tells how full each table is, in the order of a snapshot. */
     public void visitTables(final TableVisitor visitor) {
         for (int i = 0; i < tables.all.size(); i++) {
             final RowTable table = tables.all.get(i);
@@ -361,10 +284,7 @@ public final class Engine implements AutoCloseable {
      * Puts a snapshot in place of all there is. Entries after its position can be applied next.
      *
      * @param source with its bytes.
-     * @param offset of the first.
-     * @param length how many.
-     * @throws IllegalArgumentException if it is damaged, of another format, or larger than the limits; the engine must
-     *                                  then be closed.
+     * @throws IllegalArgumentException if it is damaged, of another format, or larger than the limits; the engine must then be closed.
      */
     public void load(final DirectBuffer source, final int offset, final int length) {
         final SnapshotLoader loader = new SnapshotLoader(source, offset, length);

@@ -47,20 +47,8 @@ public final class ChunkCommands {
     /**
      * Creates the handler.
      *
-     * @param cluster      with sums.
-     * @param topology     to tell of changes.
-     * @param nodes        machines.
-     * @param nodeCommands to remove a node with.
-     * @param pools        pools.
-     * @param chunks       chunks.
-     * @param states       to change.
-     * @param accounting   to close.
-     * @param candidates   to tell.
-     * @param reports      that are arriving.
+     * @param accounting to close.
      * @param slots      that a chunk must not hold when it goes.
-     * @param quotas     of extent managers there.
-     * @param places       of the chunks.
-     * @param replies      to answer with.
      */
     public ChunkCommands(
             final ClusterTable cluster,
@@ -93,11 +81,7 @@ public final class ChunkCommands {
         this.replies = replies;
     }
 
-    /**
-     * Starts the evacuation of a chunk.
-     *
-     * @param command to apply.
-     */
+    /** Starts the evacuation of a chunk. */
     public void removeChunk(final CommandContext command) {
         removeChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = find(command, removeChunk.chunk());
@@ -112,11 +96,7 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /**
-     * Takes a chunk back into use.
-     *
-     * @param command to apply.
-     */
+    /** Takes a chunk back into use. */
     public void cancelRemoval(final CommandContext command) {
         cancelRemoval.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = findRemoving(command, cancelRemoval.chunk());
@@ -126,11 +106,7 @@ public final class ChunkCommands {
         }
     }
 
-    /**
-     * Forgets a chunk on which nothing is left.
-     *
-     * @param command to apply.
-     */
+    /** Forgets a chunk on which nothing is left. */
     public void completeRemoval(final CommandContext command) {
         completeRemoval.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = findRemoving(command, completeRemoval.chunk());
@@ -159,11 +135,7 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /**
-     * Moves a chunk without segments to another pool.
-     *
-     * @param command to apply.
-     */
+    /** Moves a chunk without segments to another pool. */
     public void moveChunk(final CommandContext command) {
         moveChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = find(command, moveChunk.chunk());

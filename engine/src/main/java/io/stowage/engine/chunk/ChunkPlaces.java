@@ -23,11 +23,7 @@ public final class ChunkPlaces {
     /**
      * Ties the tables together.
      *
-     * @param chunks    chunks.
-     * @param nodes     machines.
-     * @param paths     with the chunks that speak for nodes, and the nodes that are isolated.
-     * @param states    to change.
-     * @param isolation for nodes in maintenance.
+     * @param paths with the chunks that speak for nodes, and the nodes that are isolated.
      */
     public ChunkPlaces(
             final ChunkTable chunks,
@@ -99,8 +95,6 @@ public final class ChunkPlaces {
 
     /**
      * An older copy of the state was put back. Disks that carry their ids may have moved since it was made: each is silent until its daemon has said where it is.
-     *
-     * @param command that says so.
      */
     public void doubtAll(final CommandContext command) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {

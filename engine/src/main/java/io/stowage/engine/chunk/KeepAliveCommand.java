@@ -40,17 +40,6 @@ public final class KeepAliveCommand {
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster    with versions.
-     * @param chunks     chunks.
-     * @param states     to change.
-     * @param accounting to tell of measurements.
-     * @param candidates to tell of tiers and capacities.
-     * @param paths      with what nodes complain of.
-     * @param replies    to answer with.
-     */
     public KeepAliveCommand(
             final ClusterTable cluster,
             final ChunkTable chunks,
@@ -68,11 +57,7 @@ public final class KeepAliveCommand {
         this.replies = replies;
     }
 
-    /**
-     * Applies a keepalive.
-     *
-     * @param command to apply.
-     */
+    /** Applies a keepalive. */
     public void keepAlive(final CommandContext command) {
         wrap(command);
         final int chunk = chunks.findById((int) keepAlive.chunk());

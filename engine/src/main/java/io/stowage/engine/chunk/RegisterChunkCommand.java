@@ -55,18 +55,6 @@ public final class RegisterChunkCommand {
     private final RegisterChunkDecoder registerChunk = new RegisterChunkDecoder();
     private final RegisterChunkReplyEncoder reply = new RegisterChunkReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster    with the licence.
-     * @param topology   to create nodes in.
-     * @param nodes      machines.
-     * @param pools      pools.
-     * @param chunks     chunks.
-     * @param places     of the chunks.
-     * @param accounting to open.
-     * @param replies    to answer with.
-     */
     public RegisterChunkCommand(
             final ClusterTable cluster,
             final Topology topology,
@@ -86,11 +74,7 @@ public final class RegisterChunkCommand {
         this.replies = replies;
     }
 
-    /**
-     * Makes a chunk known.
-     *
-     * @param command to apply.
-     */
+    /** Makes a chunk known. */
     public void registerChunk(final CommandContext command) {
         registerChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long ipHigh = registerChunk.ip().high();

@@ -32,13 +32,6 @@ public final class ClusterCommands {
     private final RaiseLevelDecoder raiseLevel = new RaiseLevelDecoder();
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster identity and licence.
-     * @param config  settings.
-     * @param replies to answer with.
-     */
     public ClusterCommands(
             final ClusterTable cluster,
             final ConfigTable config,
@@ -54,11 +47,7 @@ public final class ClusterCommands {
         this.replies = replies;
     }
 
-    /**
-     * Gives a new cluster its identity; one that has it keeps it.
-     *
-     * @param command to apply.
-     */
+    /** Gives a new cluster its identity; one that has it keeps it. */
     public void start(final CommandContext command) {
         clusterStart.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!cluster.isStarted()) {
@@ -69,7 +58,6 @@ public final class ClusterCommands {
     /**
      * Has the log decided by other rules from here on. A level that is not above the one in force changes nothing.
      *
-     * @param command to apply.
      * @throws UnknownLevelException if this program does not know the level.
      */
     public void raiseLevel(final CommandContext command) {
@@ -84,21 +72,13 @@ public final class ClusterCommands {
         }
     }
 
-    /**
-     * An older copy of the state was put back: ids that it does not know may have been given.
-     *
-     * @param command to apply.
-     */
+    /** An older copy of the state was put back: ids that it does not know may have been given. */
     public void raiseChunkIds(final CommandContext command) {
         raiseChunkIds.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         cluster.raiseChunkIds((int) raiseChunkIds.firstNewChunk());
     }
 
-    /**
-     * Takes over the licence that the service manager tells.
-     *
-     * @param command to apply.
-     */
+    /** Takes over the licence that the service manager tells. */
     public void setLicence(final CommandContext command) {
         setLicence.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long maxRawBytes = setLicence.maxRawBytes();
@@ -113,11 +93,7 @@ public final class ClusterCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /**
-     * Changes a setting.
-     *
-     * @param command to apply.
-     */
+    /** Changes a setting. */
     public void setConfig(final CommandContext command) {
         setConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long value = setConfig.value();

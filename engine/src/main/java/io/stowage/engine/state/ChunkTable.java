@@ -73,7 +73,6 @@ public final class ChunkTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity chunks at most.
      */
     public ChunkTable(final TableMemory memory, final int capacity) {
@@ -84,12 +83,7 @@ public final class ChunkTable extends RowTable {
         slots = memory.allocate((long) capacity * Integer.BYTES);
     }
 
-    /**
-     * Finds a chunk.
-     *
-     * @param id of it.
-     * @return its row, or {@link #NONE}.
-     */
+    /** Finds a chunk: its row, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
@@ -98,7 +92,6 @@ public final class ChunkTable extends RowTable {
      * Finds a chunk by its natural key.
      *
      * @param node row of its node, which stands for the ip.
-     * @param port of it.
      * @return its row, or {@link #NONE}.
      */
     public int findByEndpoint(final int node, final int port) {
@@ -126,8 +119,6 @@ public final class ChunkTable extends RowTable {
     /**
      * A chunk is somewhere else.
      *
-     * @param row  index.
-     * @param node row of its node.
      * @param port of it; 0: nobody knows where its disk is.
      */
     public void place(final int row, final int node, final int port) {
@@ -163,42 +154,22 @@ public final class ChunkTable extends RowTable {
         }
     }
 
-    /**
-     * Whether a row holds a chunk.
-     *
-     * @param row index.
-     * @return false for a free row.
-     */
+    /** Whether a row holds a chunk: false for a free row. */
     public boolean isUsed(final int row) {
         return buffer.getInt(offset(row) + NODE) != 0;
     }
 
-    /**
-     * Id of a chunk.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of a chunk. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /**
-     * Node that a chunk runs on.
-     *
-     * @param row index.
-     * @return row in the node table.
-     */
+    /** Node that a chunk runs on: row in the node table. */
     public int node(final int row) {
         return buffer.getInt(offset(row) + NODE) - 1;
     }
 
-    /**
-     * Pool that a chunk belongs to.
-     *
-     * @param row index.
-     * @return row in the pool table.
-     */
+    /** Pool that a chunk belongs to: row in the pool table. */
     public int pool(final int row) {
         return buffer.getInt(offset(row) + POOL) - 1;
     }
@@ -207,22 +178,12 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + POOL, pool + 1);
     }
 
-    /**
-     * Port of a chunk.
-     *
-     * @param row index.
-     * @return 1 to 65,535.
-     */
+    /** Port of a chunk: 1 to 65,535. */
     public int port(final int row) {
         return buffer.getShort(offset(row) + PORT) & 0xFFFF;
     }
 
-    /**
-     * What the operator wants of a chunk.
-     *
-     * @param row index.
-     * @return code of the schema's AdminState.
-     */
+    /** What the operator wants of a chunk: code of the schema's AdminState. */
     public int adminState(final int row) {
         return buffer.getByte(offset(row) + ADMIN_STATE);
     }
@@ -231,12 +192,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + ADMIN_STATE, (byte) state);
     }
 
-    /**
-     * What is known of a chunk.
-     *
-     * @param row index.
-     * @return code of the schema's Health.
-     */
+    /** What is known of a chunk: code of the schema's Health. */
     public int health(final int row) {
         return buffer.getByte(offset(row) + HEALTH);
     }
@@ -245,12 +201,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + HEALTH, (byte) health);
     }
 
-    /**
-     * Why a chunk gets nothing new.
-     *
-     * @param row index.
-     * @return {@link #MAINTENANCE_BIT} and {@link #SUBHEALTH_BIT}; 0: not isolated.
-     */
+    /** Why a chunk gets nothing new: {@link #MAINTENANCE_BIT} and {@link #SUBHEALTH_BIT}; 0: not isolated. */
     public int isolation(final int row) {
         return buffer.getByte(offset(row) + ISOLATION);
     }
@@ -259,13 +210,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + ISOLATION, (byte) bits);
     }
 
-    /**
-     * Whether a chunk offers a tier.
-     *
-     * @param row  index.
-     * @param tier code.
-     * @return true if its last keepalive listed it.
-     */
+    /** Whether a chunk offers a tier: true if its last keepalive listed it. */
     public boolean offers(final int row, final int tier) {
         return (buffer.getByte(offset(row) + TIERS) & 1 << tier) != 0;
     }
@@ -279,12 +224,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + TIERS, (byte) bits);
     }
 
-    /**
-     * Known incarnation of a chunk.
-     *
-     * @param row index.
-     * @return incarnation; 0: no keepalive yet.
-     */
+    /** Known incarnation of a chunk: incarnation; 0: no keepalive yet. */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -296,7 +236,6 @@ public final class ChunkTable extends RowTable {
     /**
      * When the chunk's silence was last put down to something else than its own death.
      *
-     * @param row index.
      * @return ms of the clock without pauses, to a second; 0: never.
      */
     public long excusedAtMs(final int row) {
@@ -307,12 +246,7 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + EXCUSED_AT, (int) (value / MS_PER_SECOND));
     }
 
-    /**
-     * Time of the last keepalive.
-     *
-     * @param row index.
-     * @return milliseconds of the log's clock; 0: none yet.
-     */
+    /** Time of the last keepalive: milliseconds of the log's clock; 0: none yet. */
     public long lastKeepAliveMs(final int row) {
         return buffer.getLong(offset(row) + LAST_KEEPALIVE);
     }
@@ -361,19 +295,13 @@ public final class ChunkTable extends RowTable {
     /**
      * Position of the newest keepalive that was acknowledged: no fence can be newer.
      *
-     * @param row index.
      * @return log position; 0: none.
      */
     public long ackedPosition(final int row) {
         return buffer.getLong(offset(row) + ACKED_POSITION);
     }
 
-    /**
-     * What the software of a chunk can do.
-     *
-     * @param row index.
-     * @return bits.
-     */
+    /** What the software of a chunk can do: bits. */
     public long capabilities(final int row) {
         return buffer.getLong(offset(row) + CAPABILITIES);
     }
@@ -454,9 +382,6 @@ public final class ChunkTable extends RowTable {
     /**
      * Commands that a chunk runs as far as is known: what its last keepalive said, of every kind, and the repositions that it was
      * given since.
-     *
-     * @param row index.
-     * @return how many.
      */
     public int runningCommands(final int row) {
         final int offset = offset(row) + RUNNING;
@@ -467,32 +392,19 @@ public final class ChunkTable extends RowTable {
                 + buffer.getInt(offset(row) + GIVEN);
     }
 
-    /**
-     * A chunk was made the source or the destination of a reposition.
-     *
-     * @param row index.
-     */
+    /** A chunk was made the source or the destination of a reposition. */
     public void commandGiven(final int row) {
         final int offset = offset(row) + GIVEN;
         buffer.putInt(offset, buffer.getInt(offset) + 1);
     }
 
-    /**
-     * A reposition that was given since the last keepalive, if any was, never began.
-     *
-     * @param row index.
-     */
+    /** A reposition that was given since the last keepalive, if any was, never began. */
     public void commandTakenBack(final int row) {
         final int offset = offset(row) + GIVEN;
         buffer.putInt(offset, Math.max(0, buffer.getInt(offset) - 1));
     }
 
-    /**
-     * Slots that repositions hold there, as source or destination.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Slots that repositions hold there, as source or destination. */
     public int slots(final int row) {
         return slots.getInt(row * Integer.BYTES);
     }
@@ -517,69 +429,36 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + PREVIOUS_ON_NODE, previous + 1);
     }
 
-    /**
-     * Segments that extent managers reported there, reposition destinations included.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Segments that extent managers reported there, reposition destinations included. */
     public long segments(final int row) {
         return buffer.getLong(offset(row) + SEGMENTS);
     }
 
-    /**
-     * The same for one tier.
-     *
-     * @param row  index.
-     * @param tier code.
-     * @return how many.
-     */
+    /** The same for one tier. */
     public long segments(final int row, final int tier) {
         final long there = onPerformance.getLong(row * Long.BYTES);
         return tier == SpaceClass.PERFORMANCE ? there : segments(row) - there;
     }
 
-    /**
-     * Changes the number of segments.
-     *
-     * @param row   index.
-     * @param tier  code.
-     * @param delta segments.
-     */
+    /** Changes the number of segments. */
     public void addSegments(final int row, final int tier, final long delta) {
         buffer.putLong(offset(row) + SEGMENTS, segments(row) + delta);
         deriveSegments(row, tier, delta);
     }
 
-    /**
-     * Counts segments of rows that were loaded, and are part of {@link #segments(int)} already.
-     *
-     * @param row   index.
-     * @param tier  code.
-     * @param delta segments.
-     */
+    /** Counts segments of rows that were loaded, and are part of {@link #segments(int)} already. */
     public void deriveSegments(final int row, final int tier, final long delta) {
         if (tier == SpaceClass.PERFORMANCE) {
             onPerformance.putLong(row * Long.BYTES, onPerformance.getLong(row * Long.BYTES) + delta);
         }
     }
 
-    /**
-     * Rows of reports that name the chunk.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Rows of reports that name the chunk. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }
 
-    /**
-     * Changes the number of space rows.
-     *
-     * @param row   index.
-     * @param delta rows.
-     */
+    /** Changes the number of space rows. */
     public void addSpaceRows(final int row, final int delta) {
         buffer.putInt(offset(row) + SPACE_ROWS, spaceRows(row) + delta);
     }

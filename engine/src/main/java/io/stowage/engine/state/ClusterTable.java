@@ -76,11 +76,7 @@ public final class ClusterTable extends RowTable {
 
     private final int row;
 
-    /**
-     * Takes the memory.
-     *
-     * @param memory to take it from.
-     */
+    /** Takes the memory. */
     public ClusterTable(final TableMemory memory) {
         super(memory, "cluster", ROW_LENGTHS, 1);
         row = offset(take());
@@ -126,9 +122,6 @@ public final class ClusterTable extends RowTable {
 
     /**
      * Numbers a reposition that takes slots. No number is given twice, even where the state is lost, or taken from a backup: none is below the time.
-     *
-     * @param timestampMs of the log's clock.
-     * @return above every one before.
      */
     public long nextReposition(final long timestampMs) {
         final long next = Math.max(buffer.getLong(row + REPOSITIONS) + 1, timestampMs);
@@ -159,13 +152,7 @@ public final class ClusterTable extends RowTable {
         return buffer.getInt(row + POOR_NODES + Integer.BYTES);
     }
 
-    /**
-     * Gives the cluster its identity.
-     *
-     * @param clusterHigh high half of the UUID.
-     * @param clusterLow  low half.
-     * @param seed        of what varies in placement.
-     */
+    /** Gives the cluster its identity. */
     public void start(final long clusterHigh, final long clusterLow, final long seed) {
         buffer.putLong(row + CLUSTER_HIGH, clusterHigh);
         buffer.putLong(row + CLUSTER_LOW, clusterLow);
@@ -173,11 +160,7 @@ public final class ClusterTable extends RowTable {
         buffer.putInt(row + STARTED, 1);
     }
 
-    /**
-     * Whether it has an identity.
-     *
-     * @return true after {@link #start}.
-     */
+    /** Whether it has an identity: true after {@link #start}. */
     public boolean isStarted() {
         return buffer.getInt(row + STARTED) != 0;
     }
@@ -202,75 +185,42 @@ public final class ClusterTable extends RowTable {
         newChunkIdsFrom(Integer.compareUnsigned(chunkId, next) > 0 ? chunkId : next + Limits.MAX_CHUNKS);
     }
 
-    /**
-     * Whether an id may be that of a chunk from before the state was started afresh.
-     *
-     * @param chunkId that a chunk says it had.
-     * @return true if this state has never given it.
-     */
+    /** Whether an id may be that of a chunk from before the state was started afresh: true if this state has never given it. */
     public boolean isFromBefore(final int chunkId) {
         return chunkId != 0 && Integer.compareUnsigned(chunkId, buffer.getInt(row + FIRST_NEW_CHUNK)) < 0;
     }
 
-    /**
-     * Extent managers that owe a report since the state was started afresh.
-     *
-     * @return how many; 0: space may be promised.
-     */
+    /** Extent managers that owe a report since the state was started afresh: how many; 0: space may be promised. */
     public int reportsOwed() {
         return buffer.getInt(row + REPORTS_OWED);
     }
 
-    /**
-     * One more or one fewer extent manager owes a report.
-     *
-     * @param delta more or less.
-     */
+    /** One more or one fewer extent manager owes a report. */
     public void addReportsOwed(final int delta) {
         buffer.putInt(row + REPORTS_OWED, reportsOwed() + delta);
     }
 
-    /**
-     * High half of the cluster's UUID.
-     *
-     * @return 64 bits.
-     */
+    /** High half of the cluster's UUID: 64 bits. */
     public long clusterHigh() {
         return buffer.getLong(row + CLUSTER_HIGH);
     }
 
-    /**
-     * Low half of the cluster's UUID.
-     *
-     * @return 64 bits.
-     */
+    /** Low half of the cluster's UUID: 64 bits. */
     public long clusterLow() {
         return buffer.getLong(row + CLUSTER_LOW);
     }
 
-    /**
-     * Raised at every change of the topology.
-     *
-     * @return version.
-     */
+    /** Raised at every change of the topology. */
     public long topologyVersion() {
         return buffer.getLong(row + TOPOLOGY_VERSION);
     }
 
-    /**
-     * Raised at every change of the set of nodes.
-     *
-     * @return version.
-     */
+    /** Raised at every change of the set of nodes. */
     public long nodeMapVersion() {
         return buffer.getLong(row + NODE_MAP_VERSION);
     }
 
-    /**
-     * Raises the topology version.
-     *
-     * @param timestampMs of the change.
-     */
+    /** Raises the topology version. */
     public void raiseTopologyVersion(final long timestampMs) {
         buffer.putLong(row + TOPOLOGY_VERSION, topologyVersion() + 1);
         buffer.putLong(row + TOPOLOGY_CHANGED_AT, timestampMs);
@@ -281,11 +231,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + NODE_MAP_VERSION, nodeMapVersion() + 1);
     }
 
-    /**
-     * When the topology changed last.
-     *
-     * @return milliseconds.
-     */
+    /** When the topology changed last, milliseconds. */
     public long topologyChangedAtMs() {
         return buffer.getLong(row + TOPOLOGY_CHANGED_AT);
     }
@@ -299,29 +245,17 @@ public final class ClusterTable extends RowTable {
         return buffer.getLong(row + PAUSED_MS);
     }
 
-    /**
-     * Adds a pause.
-     *
-     * @param durationMs of it.
-     */
+    /** Adds a pause. */
     public void addPause(final long durationMs) {
         buffer.putLong(row + PAUSED_MS, pausedMs() + durationMs);
     }
 
-    /**
-     * Time of the last tick.
-     *
-     * @return milliseconds; 0: none yet.
-     */
+    /** Time of the last tick: milliseconds; 0: none yet. */
     public long lastTickAtMs() {
         return buffer.getLong(row + LAST_TICK_AT);
     }
 
-    /**
-     * Notes a tick.
-     *
-     * @param timestampMs of it.
-     */
+    /** Notes a tick. */
     public void lastTickAtMs(final long timestampMs) {
         buffer.putLong(row + LAST_TICK_AT, timestampMs);
     }
@@ -351,11 +285,7 @@ public final class ClusterTable extends RowTable {
         }
     }
 
-    /**
-     * Where the generator stands, to take draws back that came to nothing.
-     *
-     * @return its state.
-     */
+    /** Where the generator stands, to take draws back that came to nothing. */
     public long drawn() {
         return buffer.getLong(row + CHOICE_STATE);
     }
@@ -379,12 +309,7 @@ public final class ClusterTable extends RowTable {
         return drawn(drawMany(1), 0);
     }
 
-    /**
-     * Draws several numbers, so that the state is written once for all of them.
-     *
-     * @param count of them.
-     * @return what {@link #drawn} gives them by.
-     */
+    /** Draws several numbers, so that the state is written once for all of them: what {@link #drawn} gives them by. */
     public long drawMany(final int count) {
         final long state = buffer.getLong(row + CHOICE_STATE);
         buffer.putLong(row + CHOICE_STATE, state + count * STEP);
@@ -415,11 +340,7 @@ public final class ClusterTable extends RowTable {
         return (int) (((draw() >>> 32) * bound) >>> 32);
     }
 
-    /**
-     * Takes the next chunk id.
-     *
-     * @return id, never given before.
-     */
+    /** Takes the next chunk id: id, never given before. */
     public int nextChunkId() {
         return next(NEXT_CHUNK_ID);
     }
@@ -427,7 +348,6 @@ public final class ClusterTable extends RowTable {
     /**
      * Whether this state has given an id to a chunk.
      *
-     * @param chunkId that a chunk says it had.
      * @return false for one that it was given by a later state, or by one from before this began afresh.
      */
     public boolean hasGivenChunkId(final int chunkId) {
@@ -463,38 +383,22 @@ public final class ClusterTable extends RowTable {
         return buffer.getInt(row + NEXT_CHUNK_ID);
     }
 
-    /**
-     * Takes the next node id.
-     *
-     * @return id, never given before.
-     */
+    /** Takes the next node id: id, never given before. */
     public int nextNodeId() {
         return next(NEXT_NODE_ID);
     }
 
-    /**
-     * Takes the next pool id.
-     *
-     * @return id, never given before.
-     */
+    /** Takes the next pool id: id, never given before. */
     public int nextPoolId() {
         return next(NEXT_POOL_ID);
     }
 
-    /**
-     * Takes the next domain id.
-     *
-     * @return id, never given before.
-     */
+    /** Takes the next domain id: id, never given before. */
     public int nextDomainId() {
         return next(NEXT_DOMAIN_ID);
     }
 
-    /**
-     * Capabilities that every registered chunk has and nobody holds back.
-     *
-     * @return bits.
-     */
+    /** Capabilities that every registered chunk has and nobody holds back: bits. */
     public long enabledCapabilities() {
         return buffer.getLong(row + ENABLED_CAPABILITIES);
     }
@@ -509,12 +413,7 @@ public final class ClusterTable extends RowTable {
         return buffer.getLong(row + EM_CAPABILITIES);
     }
 
-    /**
-     * Capabilities that an operator holds back.
-     *
-     * @param ofExtentManagers or of chunks.
-     * @return bits.
-     */
+    /** Capabilities that an operator holds back: bits. */
     public long heldCapabilities(final boolean ofExtentManagers) {
         return buffer.getLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES));
     }
@@ -534,48 +433,27 @@ public final class ClusterTable extends RowTable {
         return buffer.getLong(row + REPOSITION_MS) / MEAN_OF;
     }
 
-    /**
-     * Nodes that the licence allows.
-     *
-     * @return count; 0: without limit.
-     */
+    /** Nodes that the licence allows: count; 0: without limit. */
     public int licensedNodes() {
         return buffer.getInt(row + LICENCE_NODES);
     }
 
-    /**
-     * Chunks that the licence allows.
-     *
-     * @return count; 0: without limit.
-     */
+    /** Chunks that the licence allows: count; 0: without limit. */
     public int licensedChunks() {
         return buffer.getInt(row + LICENCE_CHUNKS);
     }
 
-    /**
-     * Raw capacity that the licence allows.
-     *
-     * @return bytes; 0: without limit.
-     */
+    /** Raw capacity that the licence allows: bytes; 0: without limit. */
     public long licensedRawBytes() {
         return buffer.getLong(row + LICENCE_RAW_BYTES);
     }
 
-    /**
-     * When the licence ends.
-     *
-     * @return milliseconds; 0: never.
-     */
+    /** When the licence ends: milliseconds; 0: never. */
     public long licenceExpiryMs() {
         return buffer.getLong(row + LICENCE_EXPIRY);
     }
 
-    /**
-     * Whether the licence has ended.
-     *
-     * @param timestampMs now, by the log's clock.
-     * @return true after its expiry.
-     */
+    /** Whether the licence has ended: true after its expiry. */
     public boolean isLicenceExpired(final long timestampMs) {
         final long expiryMs = licenceExpiryMs();
         return expiryMs != 0 && timestampMs > expiryMs;
@@ -596,11 +474,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + LICENCE_EXPIRY, expiryMs);
     }
 
-    /**
-     * Raw capacity registered.
-     *
-     * @return bytes.
-     */
+    /** Raw capacity registered, bytes. */
     public long usedRawBytes() {
         return buffer.getLong(row + USED_RAW_BYTES);
     }
@@ -614,12 +488,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + USED_RAW_BYTES, usedRawBytes() + delta);
     }
 
-    /**
-     * Valid capacity of a tier over all chunks.
-     *
-     * @param tier code.
-     * @return bytes.
-     */
+    /** Valid capacity of a tier over all chunks, bytes. */
     public long capacity(final int tier) {
         return buffer.getLong(row + CAPACITY + tier * Long.BYTES);
     }
@@ -627,19 +496,13 @@ public final class ClusterTable extends RowTable {
     /**
      * Changes the sum of capacities.
      *
-     * @param tier  code.
      * @param delta bytes.
      */
     public void addCapacity(final int tier, final long delta) {
         buffer.putLong(row + CAPACITY + tier * Long.BYTES, capacity(tier) + delta);
     }
 
-    /**
-     * Allocated bytes of a tier over all chunks.
-     *
-     * @param tier code.
-     * @return bytes.
-     */
+    /** Allocated bytes of a tier over all chunks, bytes. */
     public long allocated(final int tier) {
         return buffer.getLong(row + ALLOCATED + tier * Long.BYTES);
     }
@@ -647,19 +510,13 @@ public final class ClusterTable extends RowTable {
     /**
      * Changes the sum of allocated bytes.
      *
-     * @param tier  code.
      * @param delta bytes.
      */
     public void addAllocated(final int tier, final long delta) {
         buffer.putLong(row + ALLOCATED + tier * Long.BYTES, allocated(tier) + delta);
     }
 
-    /**
-     * A number of chunks.
-     *
-     * @param count which.
-     * @return chunks.
-     */
+    /** A number of chunks. */
     public int count(final Count count) {
         return buffer.getInt(row + COUNTS + count.ordinal() * Integer.BYTES);
     }
@@ -667,7 +524,6 @@ public final class ClusterTable extends RowTable {
     /**
      * Changes a number of chunks.
      *
-     * @param count which.
      * @param delta 1 or -1.
      */
     public void add(final Count count, final int delta) {

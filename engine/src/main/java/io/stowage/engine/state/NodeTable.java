@@ -40,7 +40,6 @@ public final class NodeTable extends RowTable {
     /**
      * Takes the memory.
      *
-     * @param memory   to take it from.
      * @param capacity nodes at most.
      */
     public NodeTable(final TableMemory memory, final int capacity) {
@@ -49,23 +48,12 @@ public final class NodeTable extends RowTable {
         byIp = new LongIndex(memory, capacity);
     }
 
-    /**
-     * Finds a node.
-     *
-     * @param id of it.
-     * @return its row, or {@link #NONE}.
-     */
+    /** Finds a node: its row, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
 
-    /**
-     * Finds a node by its natural key.
-     *
-     * @param high first half of the data IP.
-     * @param low  second half.
-     * @return its row, or {@link #NONE}.
-     */
+    /** Finds a node by its natural key: its row, or {@link #NONE}. */
     public int findByIp(final long high, final long low) {
         final long hash = ipHash(high, low);
         int slot = byIp.firstSlot(hash);
@@ -131,82 +119,42 @@ public final class NodeTable extends RowTable {
         return Names.equal(buffer, offset(row) + NAME, name, nameOffset);
     }
 
-    /**
-     * Whether a row holds a node.
-     *
-     * @param row index.
-     * @return false for a free row.
-     */
+    /** Whether a row holds a node: false for a free row. */
     public boolean isUsed(final int row) {
         return buffer.getInt(offset(row) + ZONE) != 0;
     }
 
-    /**
-     * Id of a node.
-     *
-     * @param row index.
-     * @return id.
-     */
+    /** Id of a node. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /**
-     * Zone of a node.
-     *
-     * @param row index.
-     * @return row in the domain table.
-     */
+    /** Zone of a node: row in the domain table. */
     public int zone(final int row) {
         return buffer.getInt(offset(row) + ZONE) - 1;
     }
 
-    /**
-     * Rack of a node.
-     *
-     * @param row index.
-     * @return row in the domain table.
-     */
+    /** Rack of a node: row in the domain table. */
     public int rack(final int row) {
         return buffer.getInt(offset(row) + RACK) - 1;
     }
 
-    /**
-     * Brick of a node.
-     *
-     * @param row index.
-     * @return row in the domain table, or {@link #NONE}.
-     */
+    /** Brick of a node: row in the domain table, or {@link #NONE}. */
     public int brick(final int row) {
         return buffer.getInt(offset(row) + BRICK) - 1;
     }
 
-    /**
-     * First half of the data IP.
-     *
-     * @param row index.
-     * @return 64 bits.
-     */
+    /** First half of the data IP: 64 bits. */
     public long ipHigh(final int row) {
         return buffer.getLong(offset(row) + IP_HIGH);
     }
 
-    /**
-     * Second half of the data IP.
-     *
-     * @param row index.
-     * @return 64 bits.
-     */
+    /** Second half of the data IP: 64 bits. */
     public long ipLow(final int row) {
         return buffer.getLong(offset(row) + IP_LOW);
     }
 
-    /**
-     * Chunks on a node.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** Chunks on a node. */
     public int chunks(final int row) {
         return buffer.getInt(offset(row) + CHUNKS);
     }
@@ -214,19 +162,13 @@ public final class NodeTable extends RowTable {
     /**
      * Notes a chunk that came or went.
      *
-     * @param row   index.
      * @param delta 1 or -1.
      */
     public void addChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /**
-     * First of the chunks on a node, which are linked through the chunk table.
-     *
-     * @param row index.
-     * @return its row there, or {@link #NONE}.
-     */
+    /** First of the chunks on a node, which are linked through the chunk table: its row there, or {@link #NONE}. */
     public int firstChunk(final int row) {
         return buffer.getInt(offset(row) + FIRST_CHUNK) - 1;
     }
@@ -234,19 +176,13 @@ public final class NodeTable extends RowTable {
     /**
      * Changes the head of the list of chunks.
      *
-     * @param row   index.
      * @param chunk row in the chunk table, or {@link #NONE}.
      */
     public void firstChunk(final int row, final int chunk) {
         buffer.putInt(offset(row) + FIRST_CHUNK, chunk + 1);
     }
 
-    /**
-     * DISCONNECTED and LOST chunks on a node.
-     *
-     * @param row index.
-     * @return how many.
-     */
+    /** DISCONNECTED and LOST chunks on a node. */
     public int silentChunks(final int row) {
         return buffer.getInt(offset(row) + SILENT);
     }
@@ -254,29 +190,18 @@ public final class NodeTable extends RowTable {
     /**
      * Notes a chunk that fell silent or came back.
      *
-     * @param row   index.
      * @param delta 1 or -1.
      */
     public void addSilentChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + SILENT, silentChunks(row) + delta);
     }
 
-    /**
-     * Whether a node is in maintenance.
-     *
-     * @param row index.
-     * @return true if its chunks are isolated for it.
-     */
+    /** Whether a node is in maintenance: true if its chunks are isolated for it. */
     public boolean inMaintenance(final int row) {
         return buffer.getInt(offset(row) + MAINTENANCE) != 0;
     }
 
-    /**
-     * When the maintenance ends.
-     *
-     * @param row index.
-     * @return milliseconds; 0: when told.
-     */
+    /** When the maintenance ends: milliseconds; 0: when told. */
     public long maintenanceUntilMs(final int row) {
         return buffer.getLong(offset(row) + MAINTENANCE_UNTIL);
     }
@@ -284,8 +209,6 @@ public final class NodeTable extends RowTable {
     /**
      * Starts or ends the maintenance.
      *
-     * @param row     index.
-     * @param on      start or end.
      * @param untilMs milliseconds; 0: until told.
      */
     public void maintenance(final int row, final boolean on, final long untilMs) {
@@ -296,7 +219,6 @@ public final class NodeTable extends RowTable {
     /**
      * Whether somebody said where the node stands; one that a chunk's registration made is not placed yet.
      *
-     * @param row index.
      * @return true after RegisterNode or MoveNode.
      */
     public boolean isPlaced(final int row) {
@@ -307,13 +229,7 @@ public final class NodeTable extends RowTable {
         buffer.putInt(offset(row) + PLACED, 1);
     }
 
-    /**
-     * Writes a node's name.
-     *
-     * @param row    index.
-     * @param target to write to.
-     * @param offset in the target.
-     */
+    /** Writes a node's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

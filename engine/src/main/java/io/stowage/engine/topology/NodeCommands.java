@@ -34,11 +34,7 @@ public final class NodeCommands {
     /**
      * Creates the handler.
      *
-     * @param cluster  with versions and the licence.
-     * @param topology to place nodes in.
-     * @param nodes    machines.
      * @param renumbering for nodes that have got another address.
-     * @param replies  to answer with.
      */
     public NodeCommands(
             final ClusterTable cluster,
@@ -53,11 +49,7 @@ public final class NodeCommands {
         this.replies = replies;
     }
 
-    /**
-     * Makes a node known; idempotent by its data IP.
-     *
-     * @param command to apply.
-     */
+    /** Makes a node known; idempotent by its data IP. */
     public void registerNode(final CommandContext command) {
         registerNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + RegisterNodeDecoder.nameEncodingOffset();
@@ -155,11 +147,7 @@ public final class NodeCommands {
         reply(command, node);
     }
 
-    /**
-     * Moves a node with all its chunks.
-     *
-     * @param command to apply.
-     */
+    /** Moves a node with all its chunks. */
     public void moveNode(final CommandContext command) {
         moveNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) moveNode.node());
@@ -179,11 +167,7 @@ public final class NodeCommands {
         }
     }
 
-    /**
-     * Gives a node another name; its data IP is what it is known by.
-     *
-     * @param command to apply.
-     */
+    /** Gives a node another name; its data IP is what it is known by. */
     public void renameNode(final CommandContext command) {
         renameNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + RenameNodeDecoder.nameEncodingOffset();
@@ -209,11 +193,7 @@ public final class NodeCommands {
         nodes.placed(node);
     }
 
-    /**
-     * Forgets a node that has no chunks.
-     *
-     * @param command to apply.
-     */
+    /** Forgets a node that has no chunks. */
     public void removeNode(final CommandContext command) {
         removeNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) removeNode.node());
@@ -227,12 +207,7 @@ public final class NodeCommands {
         }
     }
 
-    /**
-     * Forgets a node without chunks.
-     *
-     * @param command that asks for it.
-     * @param node    row.
-     */
+    /** Forgets a node without chunks. */
     public void remove(final CommandContext command, final int node) {
         topology.remove(node);
         topology.changed(command);

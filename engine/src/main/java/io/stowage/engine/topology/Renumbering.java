@@ -21,7 +21,6 @@ public final class Renumbering {
     private final ChunkTable chunks;
     private final Topology topology;
 
-    /** Ties the tables together. */
     public Renumbering(
             final ClusterTable cluster,
             final ConfigTable config,

@@ -27,14 +27,6 @@ public final class Topology {
     private final Replies replies;
     private final TopologyChangedEncoder topologyChanged = new TopologyChangedEncoder();
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster with the versions.
-     * @param domains zones, racks, bricks.
-     * @param nodes   machines.
-     * @param replies to encode events in.
-     */
     public Topology(
             final ClusterTable cluster,
             final DomainTable domains,
@@ -53,8 +45,6 @@ public final class Topology {
     /**
      * Makes a node that nobody has placed yet, for a chunk that registers on an unknown address.
      *
-     * @param ipHigh first half of the data IP.
-     * @param ipLow  second half.
      * @return its row, or {@link RowTable#NONE} at a limit.
      */
     public int createUnplaced(final long ipHigh, final long ipLow) {
@@ -118,11 +108,7 @@ public final class Topology {
                 : domains.hasName(domain, names.buffer, offset);
     }
 
-    /**
-     * Raises the topology version and tells everybody.
-     *
-     * @param command that changed it.
-     */
+    /** Raises the topology version and tells everybody. */
     public void changed(final CommandContext command) {
         cluster.raiseTopologyVersion(command.timestampMs());
         candidates.invalidate();
