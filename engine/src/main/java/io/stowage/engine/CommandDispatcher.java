@@ -138,12 +138,20 @@ final class CommandDispatcher {
         memberList = new MemberListCommand(tables.members, replies);
         final Renumbering renumbering =
                 new Renumbering(tables.cluster, tables.config, tables.nodes, tables.chunks, topology);
-        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, replies);
+        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, tables.troubles, replies);
         poolCommands = new PoolCommands(tables.cluster, tables.pools, replies);
         isolationCommands = new IsolationCommands(tables.chunks, tables.nodes, chunkStates, replies);
         places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, chunkStates, isolationCommands);
         registerChunk = new RegisterChunkCommand(
-                tables.cluster, topology, tables.nodes, tables.pools, tables.chunks, places, accounting, replies);
+                tables.cluster,
+                topology,
+                tables.nodes,
+                tables.pools,
+                tables.chunks,
+                places,
+                accounting,
+                tables.troubles,
+                replies);
         chunkCommands = new ChunkCommands(
                 tables.cluster,
                 topology,

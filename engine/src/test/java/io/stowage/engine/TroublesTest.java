@@ -76,6 +76,24 @@ class TroublesTest {
     }
 
     @Test
+    void shouldNameASecondDiskUntilItIsTakenOrGivesUp() {
+        assertThat(fixture.registerChunk("10.0.9.2", PORT, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.registerChunk("10.0.9.3", PORT, Role.CHUNK, 3, 2)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(troubles())
+                .containsExactly(
+                        "REGISTRATION_REFUSED 2 CHUNK_ELSEWHERE 0", "REGISTRATION_REFUSED 3 CHUNK_ELSEWHERE 0");
+
+        diskGone("10.0.0.3");
+        assertThat(fixture.registerChunk("10.0.9.2", PORT, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.OK);
+        assertThat(troubles())
+                .filteredOn(row -> row.startsWith("REG"))
+                .containsExactly("REGISTRATION_REFUSED 3 CHUNK_ELSEWHERE 0");
+
+        pass(31);
+        assertThat(troubles()).isEmpty();
+    }
+
+    @Test
     void shouldNameARefusedReportUntilOneIsTaken() {
         fixture.report(1, 1, new Row(9, Provision.THICK, 1, GIB));
         assertThat(troubles()).containsExactly("REPORT_REFUSED 1 UNKNOWN_CHUNK_IN_ROW 9");

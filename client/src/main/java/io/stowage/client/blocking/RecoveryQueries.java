@@ -8,6 +8,7 @@ import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ abstract sealed class RecoveryQueries extends BlockingQueries permits BlockingOp
                     row.reason(),
                     row.expected(),
                     row.found(),
-                    row.port() == 0
+                    row.kind() != TroubleKind.REGISTRATION_REFUSED
                             ? ""
                             : IpAddresses.format(row.ip().high(), row.ip().low()),
                     row.port(),

@@ -12,7 +12,7 @@ import io.stowage.codecs.TroubleKind;
  * @param expected figure of the reason.
  * @param found    figure of the reason.
  * @param ip       where a refused registration came from; else empty.
- * @param port     of a refused registration; else 0.
+ * @param port     of a refused registration, where it was told; else 0.
  * @param text     what the daemon says of a disk that is gone, as it came; else empty.
  */
 public record TroubleRow(

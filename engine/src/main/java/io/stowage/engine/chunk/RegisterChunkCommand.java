@@ -18,6 +18,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.Topology;
 
@@ -51,6 +52,7 @@ public final class RegisterChunkCommand {
     private final ChunkTable chunks;
     private final ChunkPlaces places;
     private final SpaceAccounting accounting;
+    private final Troubles troubles;
     private final Replies replies;
     private final RegisterChunkDecoder registerChunk = new RegisterChunkDecoder();
     private final RegisterChunkReplyEncoder reply = new RegisterChunkReplyEncoder();
@@ -63,6 +65,7 @@ public final class RegisterChunkCommand {
             final ChunkTable chunks,
             final ChunkPlaces places,
             final SpaceAccounting accounting,
+            final Troubles troubles,
             final Replies replies) {
         this.cluster = cluster;
         this.topology = topology;
@@ -71,6 +74,7 @@ public final class RegisterChunkCommand {
         this.chunks = chunks;
         this.places = places;
         this.accounting = accounting;
+        this.troubles = troubles;
         this.replies = replies;
     }
 
@@ -118,6 +122,9 @@ public final class RegisterChunkCommand {
                 final long incarnation = command.header().incarnation();
                 replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
             } else if (known != there && isHeld(command, known)) {
+                if (command.header().role() == Role.CHUNK) {
+                    troubles.noteSecondDisk(had, command.timestampMs(), ipHigh, ipLow, port);
+                }
                 replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(had));
             } else if (chunks.pool(known) != pool && namesPool) {
                 replies.send(

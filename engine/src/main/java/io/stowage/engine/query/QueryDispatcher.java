@@ -68,7 +68,7 @@ public final class QueryDispatcher {
         headroomQueries = new HeadroomQueries(replies, config, pools, nodes, chunks, space, headroom);
         leaseOwnerQueries = new LeaseOwnerQueries(replies, chunks, paths);
         memberListQueries = new MemberListQueries(replies, members);
-        troubleQueries = new TroubleQueries(replies, troubles, chunks, ems);
+        troubleQueries = new TroubleQueries(replies, troubles, nodes, chunks, ems);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
@@ -19,14 +20,20 @@ final class TroubleQueries {
 
     private final Replies replies;
     private final Troubles troubles;
+    private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
 
     TroubleQueries(
-            final Replies replies, final Troubles troubles, final ChunkTable chunks, final ExtentManagerTable ems) {
+            final Replies replies,
+            final Troubles troubles,
+            final NodeTable nodes,
+            final ChunkTable chunks,
+            final ExtentManagerTable ems) {
         this.replies = replies;
         this.troubles = troubles;
+        this.nodes = nodes;
         this.chunks = chunks;
         this.ems = ems;
     }
@@ -62,7 +69,12 @@ final class TroubleQueries {
         if (trouble.kind == TroubleKind.REPORT_REFUSED) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }
-        return chunks.findById(trouble.subject) != RowTable.NONE
-                && (trouble.kind == TroubleKind.DISK_GONE || Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS);
+        final int chunk = chunks.findById(trouble.subject);
+        if (chunk == RowTable.NONE || trouble.kind == TroubleKind.DISK_GONE) {
+            return chunk != RowTable.NONE;
+        }
+        final boolean hasMovedThere = nodes.findByIp(trouble.ipHigh, trouble.ipLow) == chunks.node(chunk)
+                && (trouble.port == 0 || trouble.port == chunks.port(chunk));
+        return !hasMovedThere && Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS;
     }
 }

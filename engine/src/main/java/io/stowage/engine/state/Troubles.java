@@ -53,6 +53,16 @@ public final class Troubles {
         return trouble;
     }
 
+    /** A disk at this address carries the id of a chunk that is alive elsewhere; port 0: its node was refused before that was told. */
+    public void noteSecondDisk(
+            final int chunkId, final long nowMs, final long ipHigh, final long ipLow, final int port) {
+        final Trouble trouble = note(TroubleKind.REGISTRATION_REFUSED, chunkId, nowMs);
+        trouble.reason = Reason.CHUNK_ELSEWHERE;
+        trouble.ipHigh = ipHigh;
+        trouble.ipLow = ipLow;
+        trouble.port = port;
+    }
+
     /** A trouble is over, if there was one. */
     public void settle(final TroubleKind kind, final int subject) {
         final int index = indexOf(kind, subject);

@@ -14,6 +14,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import org.agrona.DirectBuffer;
 
@@ -23,6 +24,7 @@ public final class NodeCommands {
     private final Topology topology;
     private final NodeTable nodes;
     private final Renumbering renumbering;
+    private final Troubles troubles;
     private final Replies replies;
     private final PlaceNames names = new PlaceNames();
     private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
@@ -41,11 +43,13 @@ public final class NodeCommands {
             final Topology topology,
             final NodeTable nodes,
             final Renumbering renumbering,
+            final Troubles troubles,
             final Replies replies) {
         this.cluster = cluster;
         this.topology = topology;
         this.nodes = nodes;
         this.renumbering = renumbering;
+        this.troubles = troubles;
         this.replies = replies;
     }
 
@@ -70,6 +74,7 @@ public final class NodeCommands {
             return;
         }
         if (!renumbering.follow(command, names, ipHigh, ipLow)) {
+            troubles.noteSecondDisk((int) command.header().sender(), command.timestampMs(), ipHigh, ipLow, 0);
             replies.send(
                     command,
                     ResultCode.CONFLICT,

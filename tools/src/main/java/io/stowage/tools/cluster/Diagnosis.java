@@ -124,8 +124,13 @@ record Diagnosis(List<Finding> findings) {
                 " whose id is on a second disk",
                 " whose ids are on second disks",
                 troubles(seen, TroubleKind.REGISTRATION_REFUSED)
-                        .map(trouble ->
-                                chunk(seen, trouble, "refused at " + Text.address(trouble.ip(), trouble.port())))
+                        .map(trouble -> chunk(
+                                seen,
+                                trouble,
+                                "refused at "
+                                        + (trouble.port() == 0
+                                                ? trouble.ip()
+                                                : Text.address(trouble.ip(), trouble.port()))))
                         .toList());
     }
 
