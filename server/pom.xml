@@ -28,6 +28,10 @@
       <artifactId>stowage-native</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-driver</artifactId>
     </dependency>
@@ -50,11 +54,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.stowage</groupId>
-      <artifactId>stowage-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -47,6 +47,7 @@ class ClusterMetricsTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final HostStatus status = new HostStatus();
+    private int answered;
 
     @AfterEach
     void close() {
@@ -85,6 +86,26 @@ class ClusterMetricsTest {
                         assertThat(seen.getOrDefault(name, Set.of())).as(name).hasSizeGreaterThan(1));
     }
 
+    @Test
+    void shouldTellWhatHealthFindsAndAskTheEngineForEachListingOnce() throws IOException {
+        status.leadsWhen(() -> true);
+        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+                AdminServer server = Objects.requireNonNull(
+                        AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+            logOf(OWN.resolve("lost-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+            status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
+
+            assertThat(page(engine, server.url() + "/metrics").lines())
+                    .contains(
+                            "stowage_finding{code=\"CHUNK_LOST\",level=\"warn\"} 1.0",
+                            "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0")
+                    .noneMatch(line -> line.contains("MEMBER_SILENT"));
+            assertThat(answered)
+                    .as("status, headroom, troubles, extent managers, chunks, nodes, pools, space")
+                    .isEqualTo(8);
+        }
+    }
+
     private static List<Path> scenarios() throws IOException {
         try (Stream<Path> manual = Files.list(MANUAL);
                 Stream<Path> own = Files.list(OWN)) {
@@ -110,6 +131,8 @@ class ClusterMetricsTest {
         while (!answer.isDone()) {
             if (status.queries().answer(engine) == 0) {
                 LockSupport.parkNanos(PAUSE_NS);
+            } else {
+                answered++;
             }
         }
         assertThat(answer.join().statusCode()).isEqualTo(200);

@@ -36,7 +36,7 @@ class ModuleRulesTest {
         "probe,  codecs engine client server sim tools",
         "engine, client server sim tools probe",
         "client, engine server sim tools probe",
-        "server, client sim tools",
+        "server, sim tools",
         "sim,    server tools probe",
     })
     void shouldUseOnlyWhatIsBelow(final String module, final String above) {
@@ -49,6 +49,20 @@ class ModuleRulesTest {
                     .resideInAPackage("io.stowage." + other + "..")
                     .check(STOWAGE);
         }
+    }
+
+    /** What serves clients shares no code with them but the schema's. */
+    @Test
+    void shouldUseTheSdkInAServerOnlyToTellOfTheState() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.stowage.server..")
+                .and()
+                .resideOutsideOfPackages("io.stowage.server.admin", "io.stowage.server.health")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.stowage.client..")
+                .check(STOWAGE);
     }
 
     @Test

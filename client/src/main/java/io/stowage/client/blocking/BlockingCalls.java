@@ -7,19 +7,24 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** One command at a time: sends it, polls until its answer is there or its time is over. */
-final class BlockingCalls implements AutoCloseable {
+final class BlockingCalls implements QueryChannel, AutoCloseable {
     private static final int NO_MEMBER = -1;
 
     private final long timeoutNs;
     private final long keepAliveIntervalNs;
+    private final int sender;
+    private final long incarnation;
     private final NanoClock clock;
     private final IdleStrategy idle;
     private final OperatorClient client;
@@ -44,6 +49,8 @@ final class BlockingCalls implements AutoCloseable {
         idle = session.idleStrategy();
         keepAliveIntervalNs = session.keepAliveIntervalNs();
         client = OperatorClient.connect(session, timeoutNs, new Answers());
+        sender = session.senderId();
+        incarnation = session.incarnation();
         polledNs = clock.nanoTime();
     }
 
@@ -76,6 +83,16 @@ final class BlockingCalls implements AutoCloseable {
         }
         reader.wrap(reply, 0, replyLength);
         return reader;
+    }
+
+    @Override
+    public DirectBuffer ask(final MutableDirectBuffer frame, final int length) {
+        new CommandHeaderEncoder()
+                .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                .sender(sender)
+                .incarnation(incarnation);
+        call(() -> client.offerCommand(frame, 0, length));
+        return reply;
     }
 
     private boolean isAnswered(final LongSupplier send, final long deadlineNs) {

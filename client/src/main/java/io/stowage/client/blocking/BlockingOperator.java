@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Commands return how they ended; queries throw a {@link StowageException} when they were refused. All calls throw one when
  * no answer came in time. One thread at a time.
  */
-public final class BlockingOperator extends RecoveryQueries implements AutoCloseable {
+public final class BlockingOperator extends BlockingQueries implements AutoCloseable {
     private final BlockingCalls calls;
     private final OperatorClient client;
 
@@ -93,7 +93,7 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
             final String ip, final String name, final String zone, final String rack, final String brick) {
         final FrameReader reply = calls.call(() -> client.registerNode(ip, name, zone, rack, brick));
         if (reply.templateId() != RegisterNodeReplyDecoder.TEMPLATE_ID) {
-            return new Created(outcome(reply), 0);
+            return new Created(outcome(calls.reply()), 0);
         }
         final RegisterNodeReplyDecoder decoder =
                 new RegisterNodeReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());
@@ -136,7 +136,7 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
         final FrameReader reply =
                 calls.call(() -> client.registerChunk(had, ip, capabilities, rawCapacityBytes, port, pool));
         if (reply.templateId() != RegisterChunkReplyDecoder.TEMPLATE_ID) {
-            return new Created(outcome(reply), 0);
+            return new Created(outcome(calls.reply()), 0);
         }
         final RegisterChunkReplyDecoder decoder =
                 new RegisterChunkReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());
@@ -152,7 +152,7 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
     public Created createPool(final String name) {
         final FrameReader reply = calls.call(() -> client.createPool(name));
         if (reply.templateId() != PoolReplyDecoder.TEMPLATE_ID) {
-            return new Created(outcome(reply), 0);
+            return new Created(outcome(calls.reply()), 0);
         }
         final PoolReplyDecoder decoder = new PoolReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());
         return new Created(outcome(decoder.header(), decoder.expected(), decoder.found()), (int) decoder.pool());
@@ -176,7 +176,8 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
      * @return outcome.
      */
     public Outcome command(final LongSupplier send) {
-        return outcome(calls.call(send));
+        calls.call(send);
+        return outcome(calls.reply());
     }
 
     /**
@@ -215,7 +216,7 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
     public Allocation reserve(final ReserveRequest request, final int em, final long incarnation, final long version) {
         final FrameReader reply = calls.call(() -> client.reserveForAllocation(request, em, incarnation, version));
         if (reply.templateId() != ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
-            return new Allocation(outcome(reply), List.of());
+            return new Allocation(outcome(calls.reply()), List.of());
         }
         final ReserveForAllocationReplyDecoder decoder =
                 new ReserveForAllocationReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());
@@ -254,7 +255,7 @@ public final class BlockingOperator extends RecoveryQueries implements AutoClose
     public EmConnection connectEm(final int em, final long incarnation) {
         final FrameReader reply = calls.call(() -> client.connectEm(em, incarnation));
         if (reply.templateId() != ConnectEmReplyDecoder.TEMPLATE_ID) {
-            return new EmConnection(outcome(reply), 0, 0);
+            return new EmConnection(outcome(calls.reply()), 0, 0);
         }
         final ConnectEmReplyDecoder decoder =
                 new ConnectEmReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());

@@ -1,48 +1,85 @@
 package io.stowage.client.blocking;
 
-import io.stowage.client.OperatorClient;
 import io.stowage.client.StowageException;
-import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
+import io.stowage.codecs.ConfigQueryEncoder;
 import io.stowage.codecs.ConfigReplyDecoder;
+import io.stowage.codecs.EmsQueryEncoder;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.FindPeersEncoder;
+import io.stowage.codecs.FindPeersReplyDecoder;
+import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.LicenceQueryEncoder;
 import io.stowage.codecs.LicenceReplyDecoder;
+import io.stowage.codecs.MemberListQueryEncoder;
 import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.NodesQueryEncoder;
 import io.stowage.codecs.NodesReplyDecoder;
+import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.RemovalQueryEncoder;
 import io.stowage.codecs.RemovalReplyDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ReservationsQueryEncoder;
 import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.codecs.SpaceReplyDecoder;
+import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StateHashReplyDecoder;
+import io.stowage.codecs.StatusQueryEncoder;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
+import io.stowage.codecs.TroublesQueryEncoder;
+import io.stowage.codecs.TroublesReplyDecoder;
+import io.stowage.codecs.wire.Blank;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator can ask: listings are put together from their pages. {@link BlockingOperator} is the way in. */
-abstract sealed class BlockingQueries permits RecoveryQueries {
-    private final BlockingCalls calls;
-    private final OperatorClient client;
-    private final ReplyHeaderDecoder header = new ReplyHeaderDecoder();
+/**
+ * What an operator can ask: listings are put together from their pages. {@link BlockingOperator} asks in a session; {@link #over} asks by any
+ * other way. Each call throws a {@link StowageException} where its query is refused. Servers of version 0.1 know nothing of recovery and what
+ * steers it: these answers are empty. One thread at a time.
+ */
+public sealed class BlockingQueries permits BlockingOperator {
+    private final QueryChannel channel;
+    private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder queryHeader = new MessageHeaderEncoder();
 
-    BlockingQueries(final BlockingCalls calls) {
-        this.calls = calls;
-        client = calls.client();
+    BlockingQueries(final QueryChannel channel) {
+        this.channel = channel;
+    }
+
+    /**
+     * Reads a cluster without a session of its own.
+     *
+     * @param channel takes each query to an engine, and brings its reply.
+     * @return the same rows as an operator gets.
+     */
+    public static BlockingQueries over(final QueryChannel channel) {
+        return new BlockingQueries(channel);
     }
 
     /**
@@ -51,18 +88,10 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return in the order of their ids.
      */
     public List<NodeRow> nodes() {
-        final List<NodeRow> rows = new ArrayList<>();
-        final NodesReplyDecoder decoder = new NodesReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryNodes(after, 0), NodesReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                rows.add(ReplyRows.node(row.next()));
-            }
-            return next;
+        return listing(ReplyRows::node, after -> {
+            final var reply = ask(begin(new NodesQueryEncoder()).after(after), new NodesReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -89,22 +118,18 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
                 : null);
     }
 
-    final <T> List<T> chunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
-        final List<T> rows = new ArrayList<>();
-        final ChunksReplyDecoder decoder = new ChunksReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryChunks(after, 0), ChunksReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                final T read = reader.apply(row.next());
-                if (read != null) {
-                    rows.add(read);
-                }
-            }
-            return next;
+    /**
+     * All chunks, with fields that {@link ChunkRow} does not have, such as their load.
+     *
+     * @param reader makes something of a row, which is valid only during the call; null leaves the chunk out.
+     * @param <T>    what it makes.
+     * @return in the order of their ids.
+     */
+    public <T> List<T> chunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
+        return listing(reader, after -> {
+            final var reply = ask(begin(new ChunksQueryEncoder()).after(after), new ChunksReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -123,18 +148,10 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return one row a chunk and tier.
      */
     public List<SpaceRow> space(final int chunk) {
-        final List<SpaceRow> rows = new ArrayList<>();
-        final SpaceReplyDecoder decoder = new SpaceReplyDecoder();
-        pages(after -> {
-            query(() -> client.querySpace(chunk, after, 0), SpaceReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                rows.add(ReplyRows.space(row.next()));
-            }
-            return next;
+        return listing(ReplyRows::space, after -> {
+            final var reply = ask(begin(new SpaceQueryEncoder()).chunk(chunk).after(after), new SpaceReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -153,31 +170,17 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return their ids.
      */
     public List<Integer> emsThatOweReports() {
-        query(client::queryStatus, StatusReplyDecoder.TEMPLATE_ID);
-        final long owed = new StatusReplyDecoder()
-                .wrapAndApplyHeader(calls.reply(), 0, messageHeader())
-                .reportsOwed();
+        final long owed = askStatus().reportsOwed();
         return owed == 0 || owed == StatusReplyDecoder.reportsOwedNullValue()
                 ? List.of()
                 : ems(row -> row.owesReport() == BooleanType.TRUE ? (int) row.em() : null);
     }
 
-    final <T> List<T> ems(final Function<EmsReplyDecoder.RowsDecoder, @Nullable T> reader) {
-        final List<T> rows = new ArrayList<>();
-        final EmsReplyDecoder decoder = new EmsReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryEms(after, 0), EmsReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                final T read = reader.apply(row.next());
-                if (read != null) {
-                    rows.add(read);
-                }
-            }
-            return next;
+    private <T> List<T> ems(final Function<EmsReplyDecoder.RowsDecoder, @Nullable T> reader) {
+        return listing(reader, after -> {
+            final var reply = ask(begin(new EmsQueryEncoder()).after(after), new EmsReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -186,18 +189,10 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return in the order of their ids.
      */
     public List<PoolRow> pools() {
-        final List<PoolRow> rows = new ArrayList<>();
-        final PoolsReplyDecoder decoder = new PoolsReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryPools(after, 0), PoolsReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                rows.add(ReplyRows.pool(row.next()));
-            }
-            return next;
+        return listing(ReplyRows::pool, after -> {
+            final var reply = ask(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -206,18 +201,10 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return in the order of their ids.
      */
     public List<DomainRow> topology() {
-        final List<DomainRow> rows = new ArrayList<>();
-        final TopologyReplyDecoder decoder = new TopologyReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryTopology(after, 0), TopologyReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                rows.add(ReplyRows.domain(row.next()));
-            }
-            return next;
+        return listing(ReplyRows::domain, after -> {
+            final var reply = ask(begin(new TopologyQueryEncoder()).after(after), new TopologyReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -226,14 +213,8 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return all keys.
      */
     public List<ConfigRow> config() {
-        query(client::queryConfig, ConfigReplyDecoder.TEMPLATE_ID);
-        final List<ConfigRow> rows = new ArrayList<>();
-        final ConfigReplyDecoder decoder =
-                new ConfigReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-        for (final var row = decoder.rows(); row.hasNext(); ) {
-            rows.add(ReplyRows.config(row.next()));
-        }
-        return rows;
+        return read(
+                ask(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder()).rows(), ReplyRows::config);
     }
 
     /**
@@ -243,14 +224,8 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return by version.
      */
     public List<ReservationRow> reservations(final int em) {
-        query(() -> client.queryReservations(em), ReservationsReplyDecoder.TEMPLATE_ID);
-        final List<ReservationRow> rows = new ArrayList<>();
-        final ReservationsReplyDecoder decoder =
-                new ReservationsReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-        for (final var row = decoder.rows(); row.hasNext(); ) {
-            rows.add(ReplyRows.reservation(row.next()));
-        }
-        return rows;
+        final var reply = ask(begin(new ReservationsQueryEncoder()).em(em), new ReservationsReplyDecoder());
+        return read(reply.rows(), ReplyRows::reservation);
     }
 
     /**
@@ -259,9 +234,7 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return hash and position.
      */
     public StateHash stateHash() {
-        query(client::queryStateHash, StateHashReplyDecoder.TEMPLATE_ID);
-        final StateHashReplyDecoder decoder =
-                new StateHashReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
+        final StateHashReplyDecoder decoder = ask(begin(new StateHashQueryEncoder()), new StateHashReplyDecoder());
         final long position = decoder.header().position();
         return new StateHash(decoder.hash(), position);
     }
@@ -272,8 +245,7 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return their level, the newest one, and who holds that back.
      */
     public RulesStatus rules() {
-        query(client::queryStatus, StatusReplyDecoder.TEMPLATE_ID);
-        final StatusReplyDecoder s = new StatusReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
+        final StatusReplyDecoder s = askStatus();
         final int level = s.level();
         if (level == StatusReplyDecoder.levelNullValue()) {
             return new RulesStatus(1, 1, List.of());
@@ -297,8 +269,7 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return status.
      */
     public ClusterStatus status() {
-        query(client::queryStatus, StatusReplyDecoder.TEMPLATE_ID);
-        final StatusReplyDecoder s = new StatusReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
+        final StatusReplyDecoder s = askStatus();
         return new ClusterStatus(
                 new UUID(s.clusterHigh(), s.clusterLow()),
                 s.header().position(),
@@ -357,19 +328,11 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
     }
 
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {
-        final List<T> rows = new ArrayList<>();
-        final HeadroomReplyDecoder decoder = new HeadroomReplyDecoder();
-        pages(after -> {
-            query(() -> client.queryHeadroom(after, 0), HeadroomReplyDecoder.TEMPLATE_ID);
-            decoder.wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-            final int next = (int) decoder.next();
-            final FailureDomain configured = decoder.configured();
-            for (final var row = decoder.rows(); row.hasNext(); ) {
-                rows.add(reader.apply(row.next(), configured));
-            }
-            return next;
+        final HeadroomReplyDecoder reply = new HeadroomReplyDecoder();
+        return listing(row -> reader.apply(row, reply.configured()), after -> {
+            ask(begin(new HeadroomQueryEncoder()).after(after), reply);
+            return new Page<>(reply.next(), reply.rows());
         });
-        return rows;
     }
 
     /**
@@ -378,8 +341,7 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return licence.
      */
     public Licence licence() {
-        query(client::queryLicence, LicenceReplyDecoder.TEMPLATE_ID);
-        final LicenceReplyDecoder l = new LicenceReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
+        final LicenceReplyDecoder l = ask(begin(new LicenceQueryEncoder()), new LicenceReplyDecoder());
         return new Licence(
                 l.maxNodes(), l.nodes(), l.maxChunks(), l.chunks(), l.maxRawBytes(), l.usedRawBytes(), l.expiry());
     }
@@ -390,16 +352,9 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return the list in force, or what is configured.
      */
     public MemberList memberList() {
-        query(client::queryMemberList, MemberListReplyDecoder.TEMPLATE_ID);
-        final MemberListReplyDecoder m =
-                new MemberListReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
-        final long generation = m.generation();
-        final List<MemberRow> rows = new ArrayList<>();
-        for (final var row = m.rows(); row.hasNext(); ) {
-            final var each = row.next();
-            rows.add(new MemberRow(each.member(), each.host(), each.endpoint()));
-        }
-        return new MemberList(generation, rows);
+        final var reply = ask(begin(new MemberListQueryEncoder()), new MemberListReplyDecoder());
+        return new MemberList(
+                reply.generation(), read(reply.rows(), row -> new MemberRow(row.member(), row.host(), row.endpoint())));
     }
 
     /**
@@ -409,51 +364,172 @@ abstract sealed class BlockingQueries permits RecoveryQueries {
      * @return plan.
      */
     public RemovalPlan removalPlan(final int chunk) {
-        query(() -> client.queryRemoval(chunk), RemovalReplyDecoder.TEMPLATE_ID);
-        final RemovalReplyDecoder r = new RemovalReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, messageHeader());
+        final RemovalReplyDecoder r = ask(begin(new RemovalQueryEncoder()).chunk(chunk), new RemovalReplyDecoder());
         return new RemovalPlan(
                 r.bytes(), r.segments(), r.pendingBytes(), r.freeElsewhere(), r.feasible() == BooleanType.TRUE);
     }
 
-    /** Asks for one page behind an id, and tells behind which to ask next. */
-    @FunctionalInterface
-    private interface Page {
-        int after(int after);
+    /**
+     * What is missing, running and waiting.
+     *
+     * @return one entry an extent manager, in the order of their ids.
+     */
+    public List<RecoveryRow> recovery() {
+        return ems(row -> row.repositions() == EmsReplyDecoder.RowsDecoder.repositionsNullValue()
+                ? null
+                : new RecoveryRow(
+                        (int) row.em(),
+                        (int) row.repositions(),
+                        row.missingAtRisk(),
+                        row.missingOneLeft(),
+                        row.missingMoreLeft(),
+                        row.waitingForSlot(),
+                        row.waitingForSpace(),
+                        row.slotsNeeded(),
+                        (int) row.sinks(),
+                        (int) row.elevates()));
     }
 
-    private static void pages(final Page page) {
+    /**
+     * What the server steers repositions by.
+     *
+     * @return as of now.
+     */
+    public SteeringStatus steering() {
+        final StatusReplyDecoder s = askStatus();
+        return s.repositions() == StatusReplyDecoder.repositionsNullValue()
+                ? SteeringStatus.NONE
+                : new SteeringStatus(
+                        (int) s.repositions(),
+                        s.repositionMs(),
+                        (int) s.poorNodes(),
+                        (int) s.nodesBehindUplinks(),
+                        s.enabledCapabilities(),
+                        s.heldCapabilities(),
+                        s.enabledEmCapabilities(),
+                        s.heldEmCapabilities());
+    }
+
+    /**
+     * Slots that repositions hold.
+     *
+     * @return by chunk id.
+     */
+    public Map<Integer, Integer> slots() {
+        final Map<Integer, Integer> byChunk = new TreeMap<>();
+        chunks(row -> {
+            if (row.slots() != ChunksReplyDecoder.RowsDecoder.slotsNullValue()) {
+                byChunk.put((int) row.chunk(), (int) row.slots());
+            }
+            return null;
+        });
+        return byChunk;
+    }
+
+    /**
+     * What extent managers can do.
+     *
+     * @return bits by id.
+     */
+    public Map<Integer, Long> emCapabilities() {
+        final Map<Integer, Long> byEm = new TreeMap<>();
+        ems(row -> {
+            if (row.capabilities() != EmsReplyDecoder.RowsDecoder.capabilitiesNullValue()) {
+                byEm.put((int) row.em(), row.capabilities());
+            }
+            return null;
+        });
+        return byEm;
+    }
+
+    /**
+     * Nodes that the node of a chunk probes.
+     *
+     * @param chunk id.
+     * @return those that answer.
+     */
+    public List<PeerRow> peers(final int chunk) {
+        return read(
+                ask(begin(new FindPeersEncoder()).chunk(chunk), new FindPeersReplyDecoder())
+                        .peers(),
+                ReplyRows::peer);
+    }
+
+    /**
+     * Disks that are gone, and registrations and reports that are refused.
+     *
+     * @return the newest 128 at most; none from a server before version 0.3.
+     */
+    public List<TroubleRow> troubles() {
+        final DirectBuffer reply = send(begin(new TroublesQueryEncoder()));
+        return outcome(reply).reason() == Reason.UNKNOWN_TEMPLATE
+                ? List.of()
+                : read(decode(reply, new TroublesReplyDecoder()).rows(), ReplyRows::trouble);
+    }
+
+    /** Rows of a listing, and the id behind which more follow; 0: none do. */
+    private record Page<R>(long next, Iterable<R> rows) {}
+
+    private static <R, T> List<T> listing(final Function<R, @Nullable T> reader, final IntFunction<Page<R>> pageAfter) {
+        final List<T> rows = new ArrayList<>();
         int after = 0;
         do {
-            final int next = page.after(after);
+            final Page<R> page = pageAfter.apply(after);
+            rows.addAll(read(page.rows(), reader));
+            final int next = (int) page.next();
             if (next != 0 && Integer.compareUnsigned(next, after) <= 0) {
                 throw new StowageException("the server's listing does not advance behind " + after + "; upgrade it");
             }
             after = next;
         } while (after != 0);
+        return rows;
     }
 
-    final void query(final LongSupplier send, final int templateId) {
-        final FrameReader reply = calls.call(send);
-        final Outcome outcome = outcome(reply);
-        outcome.orThrow();
-        if (reply.templateId() != templateId) {
-            throw new StowageException("the server answered the query with message " + reply.templateId()
-                    + " instead of " + templateId + "; use builds of the same version");
+    private static <R, T> List<T> read(final Iterable<R> group, final Function<R, @Nullable T> reader) {
+        final List<T> rows = new ArrayList<>();
+        for (final R row : group) {
+            final T read = reader.apply(row);
+            if (read != null) {
+                rows.add(read);
+            }
         }
+        return rows;
     }
 
-    final MessageHeaderDecoder messageHeader() {
-        return new MessageHeaderDecoder().wrap(calls.reply(), 0);
+    private StatusReplyDecoder askStatus() {
+        return ask(begin(new StatusQueryEncoder()), new StatusReplyDecoder());
     }
 
-    final Outcome outcome(final FrameReader reply) {
-        if (reply.templateId() == CommandReplyDecoder.TEMPLATE_ID) {
-            final CommandReplyDecoder decoder =
-                    new CommandReplyDecoder().wrapAndApplyHeader(calls.reply(), 0, reply.header());
+    private <E extends MessageEncoderFlyweight> E begin(final E query) {
+        return Blank.message(query, frame, queryHeader);
+    }
+
+    private <D extends MessageDecoderFlyweight> D ask(final MessageEncoderFlyweight query, final D decoder) {
+        return decode(send(query), decoder);
+    }
+
+    private DirectBuffer send(final MessageEncoderFlyweight query) {
+        return channel.ask(frame, MessageHeaderEncoder.ENCODED_LENGTH + query.encodedLength());
+    }
+
+    private static <D extends MessageDecoderFlyweight> D decode(final DirectBuffer reply, final D decoder) {
+        outcome(reply).orThrow();
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
+        if (header.templateId() != decoder.sbeTemplateId()) {
+            throw new StowageException("the server answered the query with message " + header.templateId()
+                    + " instead of " + decoder.sbeTemplateId() + "; use builds of the same version");
+        }
+        decoder.wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
+        return decoder;
+    }
+
+    static Outcome outcome(final DirectBuffer reply) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
+        if (header.templateId() == CommandReplyDecoder.TEMPLATE_ID) {
+            final CommandReplyDecoder decoder = new CommandReplyDecoder().wrapAndApplyHeader(reply, 0, header);
             return outcome(decoder.header(), decoder.expected(), decoder.found());
         }
-        header.wrap(calls.reply(), MessageHeaderDecoder.ENCODED_LENGTH);
-        return outcome(header, 0, 0);
+        return outcome(new ReplyHeaderDecoder().wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH), 0, 0);
     }
 
     static Outcome outcome(final ReplyHeaderDecoder of, final long expected, final long found) {

@@ -5,6 +5,7 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.ConfigReplyDecoder;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.FunnelDecoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.NodesReplyDecoder;
@@ -12,6 +13,7 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.TopologyReplyDecoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 
 /** Turns the rows of replies into records. Each method reads the fields in their order on the wire. */
@@ -155,6 +157,29 @@ final class ReplyRows {
 
     static ReservationRow reservation(final ReservationsReplyDecoder.RowsDecoder row) {
         return new ReservationRow(row.version(), row.since(), row.bytes(), row.rxBytes(), row.segments());
+    }
+
+    static PeerRow peer(final FindPeersReplyDecoder.PeersDecoder row) {
+        return new PeerRow(
+                (int) row.chunk(),
+                IpAddresses.format(row.ip().high(), row.ip().low()),
+                row.port(),
+                row.complained() == BooleanType.TRUE,
+                row.complains() == BooleanType.TRUE);
+    }
+
+    static TroubleRow trouble(final TroublesReplyDecoder.RowsDecoder row) {
+        return new TroubleRow(
+                row.kind(),
+                (int) row.subject(),
+                row.reason(),
+                row.expected(),
+                row.found(),
+                row.port() == 0
+                        ? ""
+                        : IpAddresses.format(row.ip().high(), row.ip().low()),
+                row.port(),
+                row.text());
     }
 
     static Funnel funnel(final FunnelDecoder left) {

@@ -6,6 +6,7 @@ import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.stowage.server.health.Figures;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -88,8 +89,7 @@ public final class AdminServer implements AutoCloseable {
     /** Where it listens: as in {@code http://localhost:5707}. */
     public String url() {
         final InetSocketAddress address = http.getAddress();
-        final String host = address.getHostString();
-        return "http://" + (host.indexOf(':') >= 0 ? '[' + host + ']' : host) + ':' + address.getPort();
+        return "http://" + Figures.address(address.getHostString(), address.getPort());
     }
 
     private void onIndex(final HttpExchange exchange) throws IOException {

@@ -4,6 +4,8 @@ import java.util.List;
 
 /** What the host that leads tells of the cluster, its pools and its extent managers. */
 public enum ClusterMetric implements Metric {
+    /** Findings. */
+    FINDING("stowage_finding", "1 while `stowage health` finds this, else 0", "code", "level"),
     /** Nodes. */
     NODES("stowage_nodes", "nodes that are known"),
     /** Nodes with a poor network. */

@@ -1,19 +1,32 @@
 package io.stowage.server.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunksReplyDecoder;
-import io.stowage.codecs.EmsReplyDecoder;
-import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
-import io.stowage.codecs.SpaceReplyDecoder;
-import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.server.admin.ChunkMetric.Scope;
-import java.util.ArrayList;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Figures;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
+import io.stowage.server.health.Observation;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,97 +41,115 @@ import java.util.stream.Stream;
 final class ClusterPage {
     private static final double MS_PER_SECOND = 1_000;
 
-    private final StateReader state;
+    private final BlockingQueries state;
     private final MetricPage page;
 
-    ClusterPage(final StateReader state, final MetricPage page) {
+    ClusterPage(final BlockingQueries state, final MetricPage page) {
         this.state = state;
         this.page = page;
     }
 
-    /** What there is of the cluster and its extent managers. */
-    void addCluster() {
-        final StatusReplyDecoder status = state.status();
-        page.add(ClusterMetric.NODES, status.nodes());
-        page.add(ClusterMetric.ELIGIBLE, status.eligible());
-        page.add(ClusterMetric.POOR_NODES, status.poorNodes());
-        page.add(ClusterMetric.CUT_OFF_NODES, status.nodesBehindUplinks());
-        page.add(ClusterMetric.LEVEL, status.level());
-        page.add(ClusterMetric.REPORTS_OWED, status.reportsOwed());
-        final long nowMs = status.time();
-        final List<Integer> withReservations = new ArrayList<>();
-        state.ems(em -> {
-            addEm(em, nowMs);
-            if (em.versions() > 0) {
-                withReservations.add((int) em.em());
-            } else {
-                page.add(ClusterMetric.EM_OLDEST, 0, id(em.em()));
+    /** What {@code stowage health} finds, but for members that are silent: the state does not know who runs. */
+    void addFindings() {
+        final List<Finding> found =
+                Diagnosis.of(Observation.of(state, List.of())).findings();
+        for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.MEMBER_SILENT))) {
+            for (final Level level : code.levels()) {
+                final boolean isFound = found.stream().anyMatch(each -> each.code() == code && each.level() == level);
+                page.add(ClusterMetric.FINDING, isFound ? 1 : 0, code.name(), level.toString());
             }
-        });
-        for (final int em : withReservations) {
-            final long[] oldestMs = {nowMs};
-            state.reservations(em, row -> oldestMs[0] = Math.min(oldestMs[0], row.since()));
-            page.add(ClusterMetric.EM_OLDEST, (nowMs - oldestMs[0]) / MS_PER_SECOND, id(em));
         }
     }
 
-    /** What pools could take and lose: the engine looks at every chunk for it, in one turn. */
+    void addCluster() {
+        final ClusterStatus status = state.status();
+        final SteeringStatus steering = state.steering();
+        page.add(ClusterMetric.NODES, status.nodes());
+        page.add(ClusterMetric.ELIGIBLE, status.eligible());
+        page.add(ClusterMetric.POOR_NODES, steering.poorNodes());
+        page.add(ClusterMetric.CUT_OFF_NODES, steering.nodesBehindUplinks());
+        page.add(ClusterMetric.LEVEL, state.rules().level());
+        page.add(ClusterMetric.REPORTS_OWED, state.emsThatOweReports().size());
+    }
+
+    /** What pools could take and lose. */
     void addPools() {
-        state.headroom(this::addPool);
+        final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
+        for (final HeadroomRow row : state.headroom()) {
+            final String pool = row.name();
+            final String tier = lower(row.tier());
+            page.add(ClusterMetric.POOL_NEW, row.newBytes(), pool, tier);
+            page.add(ClusterMetric.POOL_KEPT, row.keptBytes(), pool, tier);
+            page.add(ClusterMetric.POOL_STRANDED, usable.next().strandedBytes(), pool, tier);
+            page.add(ClusterMetric.POOL_LOSABLE, row.losableChunks(), pool, tier, "chunk");
+            page.add(ClusterMetric.POOL_LOSABLE, row.losableNodes(), pool, tier, "node");
+            page.add(ClusterMetric.POOL_LOSABLE, row.losableBricks(), pool, tier, "brick");
+            page.add(ClusterMetric.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
+            page.add(ClusterMetric.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
+        }
     }
 
-    private void addPool(final HeadroomReplyDecoder.RowsDecoder row) {
-        final String tier = lower(row.tier());
-        final Map<String, Long> losable = new LinkedHashMap<>();
-        final long newBytes = row.newBytes();
-        final long keptBytes = row.keptBytes();
-        losable.put("chunk", row.losableChunks());
-        losable.put("node", row.losableNodes());
-        losable.put("brick", row.losableBricks());
-        losable.put("rack", row.losableRacks());
-        losable.put("zone", row.losableZones());
-        final String pool = row.name();
-        page.add(ClusterMetric.POOL_NEW, newBytes, pool, tier);
-        page.add(ClusterMetric.POOL_KEPT, keptBytes, pool, tier);
-        page.add(ClusterMetric.POOL_STRANDED, row.strandedBytes(), pool, tier);
-        losable.forEach((domain, count) -> page.add(ClusterMetric.POOL_LOSABLE, count, pool, tier, domain));
+    void addEms() {
+        final long nowMs = state.status().timeMs();
+        for (final EmRow row : state.ems()) {
+            final String em = Integer.toUnsignedString(row.em());
+            page.add(ClusterMetric.EM_SILENCE, Math.max(0, nowMs - row.lastSeenMs()) / MS_PER_SECOND, em);
+            page.add(ClusterMetric.EM_RESERVED, row.pendingBytes(), em);
+            page.add(ClusterMetric.EM_REPORTED, row.reportedBytes(), em);
+            page.add(ClusterMetric.EM_RESERVATIONS, row.versions(), em);
+            final long oldestMs = reservations(row).stream()
+                    .mapToLong(ReservationRow::sinceMs)
+                    .reduce(nowMs, Math::min);
+            page.add(ClusterMetric.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
+        }
+        for (final RecoveryRow row : state.recovery()) {
+            final String em = Integer.toUnsignedString(row.em());
+            page.add(ClusterMetric.EM_REPOSITIONS, row.repositions(), em);
+            page.add(ClusterMetric.EM_MISSING, row.missingAtRisk(), em, "none");
+            page.add(ClusterMetric.EM_MISSING, row.missingOneLeft(), em, "one");
+            page.add(ClusterMetric.EM_MISSING, row.missingMoreLeft(), em, "more");
+            page.add(ClusterMetric.EM_WAITING, row.waitingForSlot(), em, "slot");
+            page.add(ClusterMetric.EM_WAITING, row.waitingForSpace(), em, "space");
+        }
     }
 
-    private void addEm(final EmsReplyDecoder.RowsDecoder row, final long nowMs) {
-        final String em = id(row.em());
-        page.add(ClusterMetric.EM_SILENCE, Math.max(0, nowMs - row.lastSeen()) / MS_PER_SECOND, em);
-        page.add(ClusterMetric.EM_RESERVED, row.pendingBytes(), em);
-        page.add(ClusterMetric.EM_REPORTED, row.reportedBytes(), em);
-        page.add(ClusterMetric.EM_RESERVATIONS, row.versions(), em);
-        page.add(ClusterMetric.EM_REPOSITIONS, row.repositions(), em);
-        page.add(ClusterMetric.EM_MISSING, row.missingAtRisk(), em, "none");
-        page.add(ClusterMetric.EM_MISSING, row.missingOneLeft(), em, "one");
-        page.add(ClusterMetric.EM_MISSING, row.missingMoreLeft(), em, "more");
-        page.add(ClusterMetric.EM_WAITING, row.waitingForSlot(), em, "slot");
-        page.add(ClusterMetric.EM_WAITING, row.waitingForSpace(), em, "space");
+    private List<ReservationRow> reservations(final EmRow em) {
+        try {
+            return em.versions() == 0 ? List.of() : state.reservations(em.em());
+        } catch (final StowageException removedMeanwhile) {
+            return List.of();
+        }
     }
 
     /** What there is of chunks, summed as the scope says. */
     void addChunks(final Scope scope) {
-        final Map<Long, String> pools = new HashMap<>();
-        state.pools(row -> pools.put(row.pool(), row.name()));
-        final Map<Long, Place> nodes = new HashMap<>();
-        state.nodes(row -> nodes.put(row.node(), new Place(row.name(), row.zone(), row.rack(), row.brick())));
-        final Map<Long, Sums> sumsOfChunk = new HashMap<>();
+        final Map<Integer, String> pools = new HashMap<>();
+        state.pools().forEach(row -> pools.put(row.pool(), row.name()));
+        final Map<Integer, Place> nodes = new HashMap<>();
+        state.nodes().forEach(row -> nodes.put(row.node(), new Place(row.name(), row.zone(), row.rack(), row.brick())));
+        final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
         final Map<List<String>, Sums> all = new LinkedHashMap<>();
         state.chunks(row -> {
-            final String address = IpAddresses.format(row.ip().high(), row.ip().low());
-            final Place node = nodes.getOrDefault(row.node(), Place.UNKNOWN);
-            final String pool = pools.getOrDefault(row.pool(), "");
-            final List<String> labels = scope == Scope.RACK
-                    ? List.of(node.zone, node.rack, pool)
-                    : List.of(endpoint(address, row.port()), node.name, node.brick, node.zone, node.rack, pool);
-            final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
-            sums.add(row);
-            sumsOfChunk.put(row.chunk(), sums);
-        });
+                    final String address =
+                            IpAddresses.format(row.ip().high(), row.ip().low());
+                    final Place node = nodes.getOrDefault((int) row.node(), Place.UNKNOWN);
+                    final String pool = pools.getOrDefault((int) row.pool(), "");
+                    final List<String> labels = scope == Scope.RACK
+                            ? List.of(node.zone, node.rack, pool)
+                            : List.of(
+                                    Figures.address(address, row.port()),
+                                    node.name,
+                                    node.brick,
+                                    node.zone,
+                                    node.rack,
+                                    pool);
+                    final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
+                    sums.add(row);
+                    return Map.entry((int) row.chunk(), sums);
+                })
+                .forEach(chunk -> sumsOfChunk.put(chunk.getKey(), chunk.getValue()));
         // A chunk that was registered since is told the next time.
-        state.space(row -> {
+        state.space().forEach(row -> {
             final Sums sums = sumsOfChunk.get(row.chunk());
             if (sums != null) {
                 sums.add(row);
@@ -164,7 +195,7 @@ final class ClusterPage {
             add(ChunkMetric.RUNNING, row.running());
         }
 
-        void add(final SpaceReplyDecoder.RowsDecoder row) {
+        void add(final SpaceRow row) {
             final String tier = lower(row.tier());
             add(ChunkMetric.CAPACITY, row.capacity(), tier);
             add(ChunkMetric.FAILED, row.failed(), tier);
@@ -182,14 +213,6 @@ final class ClusterPage {
         private void add(final ChunkMetric metric, final long value, final String... labels) {
             values.computeIfAbsent(new Key(metric, List.of(labels)), first -> new long[1])[0] += value;
         }
-    }
-
-    private static String endpoint(final String address, final int port) {
-        return (address.indexOf(':') >= 0 ? '[' + address + ']' : address) + ':' + port;
-    }
-
-    private static String id(final long number) {
-        return Long.toString(number);
     }
 
     private static String lower(final Enum<?> value) {

@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.stowage.client.StowageException;
 import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.ChunkMetric.Scope;
@@ -22,17 +23,14 @@ final class HostMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(HostMetrics.class);
     private static final double NS_PER_SECOND = 1e9;
 
-    /** So much longer than it held up the engine the last measurement of the pools is told again. */
-    private static final int REST = 100;
-
     private final HostStatus status;
     private final String version;
-    private MetricPage pools = new MetricPage();
-    private long nextPoolsNs = System.nanoTime();
+    private final StateReader reader;
 
     HostMetrics(final HostStatus status, final String version) {
         this.status = status;
         this.version = version;
+        reader = new StateReader(status.queries());
     }
 
     /** The host itself, the cluster, and its chunks summed by rack and pool. */
@@ -87,29 +85,19 @@ final class HostMetrics {
             return;
         }
         final MetricPage read = new MetricPage();
-        final ClusterPage state = new ClusterPage(new StateReader(status.queries(), cluster), read);
+        final ClusterPage state = new ClusterPage(reader.look(cluster), read);
         try {
             if (scope == Scope.RACK) {
+                state.addFindings();
                 state.addCluster();
-                measurePools(cluster);
-                read.addAll(pools);
+                state.addEms();
+                state.addPools();
             }
             state.addChunks(scope);
             page.addAll(read);
-        } catch (final StateReader.NotAnsweredException e) {
-            pools = new MetricPage();
+        } catch (final StowageException e) {
+            reader.forgetPools();
             LOGGER.warn("the metrics lack the cluster's figures this time: {}", e.getMessage());
-        }
-    }
-
-    private void measurePools(final UUID cluster) {
-        final long startNs = System.nanoTime();
-        if (startNs - nextPoolsNs >= 0) {
-            final MetricPage measured = new MetricPage();
-            new ClusterPage(new StateReader(status.queries(), cluster), measured).addPools();
-            pools = measured;
-            final long endNs = System.nanoTime();
-            nextPoolsNs = endNs + REST * (endNs - startNs);
         }
     }
 }

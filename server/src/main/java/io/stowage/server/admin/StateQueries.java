@@ -3,6 +3,7 @@ package io.stowage.server.admin;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateQueries {
     /** Longest query: their fields are few. */
-    static final int MAX_QUERY_LENGTH = 256;
+    private static final int MAX_QUERY_LENGTH = 256;
 
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -51,7 +52,7 @@ public final class StateQueries {
      * Asks. For any thread but the engine's.
      *
      * @param frame SBE header and message of a query.
-     * @return the reply, valid until the next call; null where the engine's thread did not answer in time.
+     * @return a copy of the reply; null where the engine's thread did not answer in time.
      */
     public synchronized @Nullable DirectBuffer ask(final DirectBuffer frame, final int length, final long timeoutNs) {
         query.putBytes(0, frame, 0, length);
@@ -66,7 +67,7 @@ public final class StateQueries {
             LockSupport.parkNanos(PAUSE_NS);
         }
         stage.set(FREE);
-        return replyLength == 0 ? null : reply;
+        return replyLength == 0 ? null : new UnsafeBuffer(Arrays.copyOf(reply.byteArray(), replyLength));
     }
 
     /**

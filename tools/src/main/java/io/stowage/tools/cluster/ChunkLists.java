@@ -7,6 +7,7 @@ import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.SilenceHold;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Listing;
 import io.stowage.tools.output.Page;
@@ -138,7 +139,7 @@ final class ChunkLists {
         protected Page page(final BlockingOperator operator) {
             final Fleet fleet = Fleet.of(operator);
             final int chunk = named.chunk(operator);
-            final ChunkRow found = fleet.chunk(chunk);
+            final ChunkRow found = FleetSearch.chunk(fleet, chunk);
             final List<SpaceRow> spaceRows = operator.space(chunk);
             final Removal removal = Removal.of(operator, chunk);
             final Map<String, @Nullable Object> json = json(found, null, fleet);

@@ -1,12 +1,17 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.MemberRow;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.output.Terminal;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,5 +59,15 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Who to speak to. */
     protected final Terminal terminal() {
         return Stowage.of(spec).terminal();
+    }
+
+    /** What a diagnosis is made of. Each member is asked itself: the state of the cluster does not know who runs. */
+    final Observation observe(final BlockingOperator operator) {
+        final List<MemberAnswer> members = operator.leaderMember() == MemberAnswer.NONE
+                ? List.of()
+                : connection()
+                        .rollCall(operator.memberList().rows().stream()
+                                .collect(Collectors.toMap(MemberRow::member, MemberRow::host)));
+        return Observation.of(operator, members);
     }
 }

@@ -7,6 +7,9 @@ import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.PoolRoom;
+import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +41,13 @@ public final class HeadroomWords {
             lines.add(head + "nothing is stored yet");
         } else if (loss.isWhole() || row.chunks() < 2) {
             lines.add(head + losable(row, isMore));
-        } else if (isLosable(row)) {
+        } else if (PoolRoom.isLosable(row)) {
             lines.add(head + losable(row, isMore));
             lines.add(INDENT + loss.text(isMore));
         } else {
             lines.add(head + loss.text(isMore));
         }
-        lines.add(INDENT + taken(row));
+        lines.add(INDENT + PoolRoom.taken(row));
         return lines;
     }
 
@@ -73,29 +76,6 @@ public final class HeadroomWords {
 
     private static String loss(final @Nullable WorstLoss loss) {
         return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
-    }
-
-    /** Whether at least a chunk may be lost and all can be rebuilt. */
-    static boolean isLosable(final HeadroomRow row) {
-        return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
-                > 0;
-    }
-
-    /** How far new data may fill the pool, and why not further. */
-    static String taken(final HeadroomRow row) {
-        final String filled =
-                "the pool is " + Text.percent(row.allocatedBytes() + row.newBytes(), row.capacityBytes()) + " full";
-        final boolean isKept = row.kept() != FailureDomain.NONE;
-        if (row.newBytes() == 0) {
-            return "new data is refused: " + filled
-                    + (isKept ? ", and the rest is left for rebuilds" : ", and too few nodes have room for an extent");
-        }
-        return "new data may still take " + Text.bytes(row.newBytes()) + ", until " + filled
-                + (isKept
-                        ? "; the rest is left for rebuilds"
-                        : row.configured() == FailureDomain.NONE
-                                ? "; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)"
-                                : "");
     }
 
     private static String losable(final HeadroomRow row, final boolean isMore) {

@@ -1,6 +1,9 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.Level;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.output.Candidates;
 import io.stowage.tools.output.Look;
@@ -65,7 +68,7 @@ public final class HealthCommand extends ClientCommand {
     }
 
     private Page page(final BlockingOperator operator) {
-        final Diagnosis diagnosis = Diagnosis.of(Observation.of(operator, connection()));
+        final Diagnosis diagnosis = Diagnosis.of(observe(operator));
         level = diagnosis.level();
         final int named = all || amount != null ? Integer.MAX_VALUE : NAMED;
         return new Page() {
@@ -81,13 +84,23 @@ public final class HealthCommand extends ClientCommand {
         };
     }
 
+    /** As in {@code WARN}, in its colour where a screen has some. */
+    static String text(final Level level, final boolean hasColour) {
+        final String colour = switch (level) {
+            case OK -> "32";
+            case WARN -> "33";
+            case ERROR -> "31";
+        };
+        return hasColour ? "\033[" + colour + 'm' + level.name() + "\033[0m" : level.name();
+    }
+
     static String text(final Diagnosis diagnosis, final int named, final boolean hasColour) {
         final List<String> lines = new ArrayList<>();
         if (diagnosis.findings().isEmpty()) {
-            lines.add(Level.OK.text(hasColour));
+            lines.add(text(Level.OK, hasColour));
         }
         for (final Finding finding : diagnosis.findings()) {
-            lines.add(finding.level().text(hasColour) + ' ' + finding.text());
+            lines.add(text(finding.level(), hasColour) + ' ' + finding.text());
             finding.concerns().stream().limit(named).forEach(concern -> lines.add("    " + concern.text()));
             final int more = finding.concerns().size() - named;
             if (more > 0) {

@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.config.Quantity;
 import java.util.List;
 import java.util.OptionalInt;
@@ -37,7 +38,7 @@ public record Named(String text, OptionalInt id) {
 
     /** Finds a chunk. */
     public int chunk(final BlockingOperator operator) {
-        return id.orElseGet(() -> Fleet.of(operator).chunk(text).chunk());
+        return id.orElseGet(() -> FleetSearch.chunk(Fleet.of(operator), text).chunk());
     }
 
     /** Finds chunks. */
@@ -47,14 +48,15 @@ public record Named(String text, OptionalInt id) {
         }
         final Fleet fleet = Fleet.of(operator);
         return named.stream()
-                .map(each -> each.id.orElseGet(() -> fleet.chunk(each.text).chunk()))
+                .map(each -> each.id.orElseGet(
+                        () -> FleetSearch.chunk(fleet, each.text).chunk()))
                 .toList();
     }
 
     /** Finds a node; its id. */
     int node(final BlockingOperator operator) {
-        return id.orElseGet(() ->
-                new Fleet(List.of(), operator.nodes(), List.of()).node(text).node());
+        return id.orElseGet(() -> FleetSearch.node(new Fleet(List.of(), operator.nodes(), List.of()), text)
+                .node());
     }
 
     /** Finds a pool. */
@@ -62,7 +64,8 @@ public record Named(String text, OptionalInt id) {
         // A pool may be called 2024.
         return text.isEmpty()
                 ? 0
-                : new Fleet(List.of(), List.of(), operator.pools()).pool(text).pool();
+                : FleetSearch.pool(new Fleet(List.of(), List.of(), operator.pools()), text)
+                        .pool();
     }
 
     /** As in {@code 7} or {@code 7 (n3:10201)}: a question should name what the answer is about. */

@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Column;
 import java.util.List;
 import java.util.function.Function;

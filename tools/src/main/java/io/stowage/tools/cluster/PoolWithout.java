@@ -9,6 +9,8 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.WorstLoss;
 import io.stowage.sim.scenario.EngineTarget;
 import io.stowage.sim.scenario.ScenarioRunner;
 import io.stowage.tools.output.Json;
@@ -47,7 +49,7 @@ final class PoolWithout {
             return List.of();
         }
         final Fleet fleet = Fleet.of(operator);
-        final ChunkRow gone = fleet.chunk(chunk);
+        final ChunkRow gone = FleetSearch.chunk(fleet, chunk);
         final PoolWithout pool = new PoolWithout(fleet, operator.config(), gone);
         final List<HeadroomRow> rooms = operator.headroom();
         final List<String> warnings = new ArrayList<>();

@@ -6,6 +6,9 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
 import java.time.Instant;
@@ -26,7 +29,7 @@ public final class Status extends ListCommand {
 
     @Override
     protected Page page(final BlockingOperator operator) {
-        final Observation seen = Observation.of(operator, connection());
+        final Observation seen = observe(operator);
         final ClusterStatus status = seen.status();
         final List<HeadroomRow> headroom = seen.headroom();
         final List<UsableRoomRow> usable = operator.usableRoom();

@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.output.OutputOptions;
 import io.stowage.tools.output.Page;
@@ -57,7 +58,7 @@ public final class Top extends ClientCommand {
         Observation looked = seen;
         Recovery recovering = recovery;
         if (looked == null || recovering == null || System.nanoTime() - lookedNs > LOOK_NS) {
-            looked = Observation.withFleet(operator, connection());
+            looked = observe(operator).withFleet(operator);
             recovering = Recovery.of(operator, looked.fleet().chunks(), looked.recovery(), looked.steering());
             seen = looked;
             recovery = recovering;

@@ -6,6 +6,9 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Level;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Table;
@@ -84,7 +87,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
         final long allocated = status.capacityAllocated() + status.performanceAllocated();
         final long capacity = status.capacityBytes() + status.performanceBytes();
         return List.of(
-                "health    " + level.text(look.hasColour()) + "   "
+                "health    " + HealthCommand.text(level, look.hasColour()) + "   "
                         + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
                 cut(
                         "chunks    " + Text.count(status.chunks()) + ": " + Text.count(status.eligible())

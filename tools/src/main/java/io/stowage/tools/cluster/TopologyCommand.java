@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.DomainRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.cluster.TopologyTree.Branch;
 import io.stowage.tools.cluster.TopologyTree.Depth;
 import io.stowage.tools.cluster.TopologyTree.Leaf;

@@ -8,6 +8,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.ToolException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,18 +38,18 @@ class FleetTest {
         "10.0.0.3, 4"
     })
     void shouldFindAChunk(final String name, final int chunk) {
-        assertThat(FLEET.chunk(name).chunk()).isEqualTo(chunk);
+        assertThat(FleetSearch.chunk(FLEET, name).chunk()).isEqualTo(chunk);
     }
 
     @Test
     void shouldNotGuess() {
-        assertThatThrownBy(() -> FLEET.chunk("st1"))
+        assertThatThrownBy(() -> FleetSearch.chunk(FLEET, "st1"))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("which chunk? On node st1.site there are st1.site:10201, st1.site:10202");
-        assertThatThrownBy(() -> FLEET.node("st3"))
+        assertThatThrownBy(() -> FleetSearch.node(FLEET, "st3"))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("which node? 'st3' is the name of 3 (10.0.0.3), 4 (10.0.0.4)");
-        assertThatThrownBy(() -> FLEET.chunk("10.0.0.4"))
+        assertThatThrownBy(() -> FleetSearch.chunk(FLEET, "10.0.0.4"))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("no chunk is on node st3");
     }

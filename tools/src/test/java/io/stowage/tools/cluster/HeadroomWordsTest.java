@@ -11,6 +11,8 @@ import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.WorstLoss;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

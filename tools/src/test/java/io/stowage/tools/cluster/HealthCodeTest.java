@@ -2,6 +2,8 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Look;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.health;
 
 import java.util.List;
 
@@ -6,7 +6,7 @@ import java.util.List;
  * What can be wrong with a cluster. Scripts and alerts rely on the names: none may change its name or its meaning, and none may go. The table of
  * {@code docs/health.md} is made of them.
  */
-enum HealthCode {
+public enum HealthCode {
     /** Members do not answer. */
     MEMBER_SILENT(
             "A member of the cluster does not answer. Error: no majority does, and the cluster stands still.",
@@ -120,17 +120,17 @@ enum HealthCode {
     }
 
     /** What is wrong wherever it is found, in sentences. */
-    String meaning() {
+    public String meaning() {
         return meaning;
     }
 
     /** What to do, with the command that helps. */
-    String hint() {
+    public String hint() {
         return hint;
     }
 
     /** How bad it is; several where that depends. */
-    List<Level> levels() {
+    public List<Level> levels() {
         return level == worst ? List.of(level) : List.of(level, worst);
     }
 }

@@ -1,18 +1,15 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.health;
 
 import io.stowage.client.MemberAnswer;
-import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
-import io.stowage.client.blocking.MemberRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
-import io.stowage.tools.connect.ServerConnection;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * What a diagnosis is made of.
@@ -27,7 +24,7 @@ import java.util.stream.Collectors;
  * @param recovery     of each extent manager.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
-record Observation(
+public record Observation(
         ClusterStatus status,
         long clockApartMs,
         List<HeadroomRow> headroom,
@@ -39,13 +36,14 @@ record Observation(
         SteeringStatus steering,
         List<RecoveryRow> recovery,
         Fleet fleet) {
-    static Observation of(final BlockingOperator operator, final ServerConnection connection) {
+    /** Reads the state; it does not know which members run, so their answers are given. */
+    public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
         final long askedMs = System.currentTimeMillis();
-        final ClusterStatus status = operator.status();
+        final ClusterStatus status = state.status();
         final long apartMs = Math.max(askedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
         // Most clusters are well most of the time, and thousands of rows cost time.
-        final List<LossRow> losses = operator.worstLosses();
-        final List<TroubleRow> troubles = operator.troubles();
+        final List<LossRow> losses = state.worstLosses();
+        final List<TroubleRow> troubles = state.troubles();
         final boolean isWell = troubles.isEmpty()
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
@@ -53,41 +51,32 @@ record Observation(
         return new Observation(
                 status,
                 apartMs,
-                operator.headroom(),
+                state.headroom(),
                 losses,
-                status.disconnected() == 0 ? List.of() : operator.silentChunks(),
-                operator.emsThatOweReports(),
+                status.disconnected() == 0 ? List.of() : state.silentChunks(),
+                state.emsThatOweReports(),
                 troubles,
-                members(operator, connection),
-                operator.steering(),
-                operator.recovery(),
-                isWell ? Fleet.NONE : Fleet.of(operator));
+                members,
+                state.steering(),
+                state.recovery(),
+                isWell ? Fleet.NONE : Fleet.of(state));
     }
 
     /** With all chunks and nodes, whether they are well or not. */
-    static Observation withFleet(final BlockingOperator operator, final ServerConnection connection) {
-        final Observation seen = of(operator, connection);
-        return seen.fleet != Fleet.NONE
-                ? seen
+    public Observation withFleet(final BlockingQueries state) {
+        return fleet != Fleet.NONE
+                ? this
                 : new Observation(
-                        seen.status,
-                        seen.clockApartMs,
-                        seen.headroom,
-                        seen.losses,
-                        seen.silent,
-                        seen.emsThatOweReports,
-                        seen.troubles,
-                        seen.members,
-                        seen.steering,
-                        seen.recovery,
-                        Fleet.of(operator));
-    }
-
-    /** Asked of each member itself: the state of the cluster does not know who runs. */
-    private static List<MemberAnswer> members(final BlockingOperator operator, final ServerConnection connection) {
-        return operator.leaderMember() == MemberAnswer.NONE
-                ? List.of()
-                : connection.rollCall(operator.memberList().rows().stream()
-                        .collect(Collectors.toMap(MemberRow::member, MemberRow::host)));
+                        status,
+                        clockApartMs,
+                        headroom,
+                        losses,
+                        silent,
+                        emsThatOweReports,
+                        troubles,
+                        members,
+                        steering,
+                        recovery,
+                        Fleet.of(state));
     }
 }

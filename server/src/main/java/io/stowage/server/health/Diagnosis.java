@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.health;
 
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.ResultText;
@@ -14,12 +14,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a cluster, the worst first: the one place where findings are made. */
-record Diagnosis(List<Finding> findings) {
+public record Diagnosis(List<Finding> findings) {
     /** Of what a pool can take in all: there is time to add chunks. */
     private static final double NEARLY_FULL = 0.85;
 
@@ -37,13 +36,14 @@ record Diagnosis(List<Finding> findings) {
     /** More than ticks, a busy server and the way there take. */
     private static final long CLOCKS_APART_MS = 10_000;
 
-    static Diagnosis of(final Observation seen) {
+    public static Diagnosis of(final Observation seen) {
         final List<Finding> findings = new ArrayList<>();
         addMembers(findings, seen.members());
         if (seen.clockApartMs() > CLOCKS_APART_MS) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
-                    "the time of the cluster and of this machine are " + Text.duration(seen.clockApartMs()) + " apart",
+                    "the time of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())
+                            + " apart",
                     List.of()));
         }
         addTroubles(findings, seen);
@@ -59,17 +59,17 @@ record Diagnosis(List<Finding> findings) {
         return new Diagnosis(List.copyOf(findings));
     }
 
-    Level level() {
+    /** That of the worst finding. */
+    public Level level() {
         return findings.isEmpty() ? Level.OK : findings.getFirst().level();
     }
 
-    List<Map<String, @Nullable Object>> json() {
-        return findings.stream().map(Finding::json).toList();
-    }
-
     /** For programs: the level and all findings. */
-    Map<String, @Nullable Object> page() {
-        return Json.object("health", level(), "findings", json());
+    public Map<String, @Nullable Object> page() {
+        final Map<String, @Nullable Object> page = new LinkedHashMap<>();
+        page.put("health", level());
+        page.put("findings", findings.stream().map(Finding::told).toList());
+        return page;
     }
 
     private static void addMembers(final List<Finding> findings, final List<MemberAnswer> members) {
@@ -93,7 +93,7 @@ record Diagnosis(List<Finding> findings) {
         findings.add(new Finding(
                 HealthCode.MEMBER_SILENT,
                 spare < 0 ? Level.ERROR : Level.WARN,
-                Text.count(silent.size(), "member") + " of " + members.size() + " not heard of; " + left,
+                Figures.count(silent.size(), "member") + " of " + members.size() + " not heard of; " + left,
                 silent));
     }
 
@@ -107,7 +107,7 @@ record Diagnosis(List<Finding> findings) {
             findings.add(new Finding(
                     HealthCode.REPORT_REFUSED,
                     isAwaited ? Level.ERROR : Level.WARN,
-                    "the reports of " + Text.count(ems.size(), "extent manager") + " are refused",
+                    "the reports of " + Figures.count(ems.size(), "extent manager") + " are refused",
                     ems));
         }
         addState(
@@ -130,7 +130,7 @@ record Diagnosis(List<Finding> findings) {
                                 "refused at "
                                         + (trouble.port() == 0
                                                 ? trouble.ip()
-                                                : Text.address(trouble.ip(), trouble.port()))))
+                                                : Figures.address(trouble.ip(), trouble.port()))))
                         .toList());
     }
 
@@ -155,7 +155,7 @@ record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(
                     HealthCode.REPORTS_AWAITED,
                     "nothing is placed before all extent managers have reported: "
-                            + Text.count(seen.emsThatOweReports().size()) + " not yet",
+                            + Figures.count(seen.emsThatOweReports().size()) + " not yet",
                     seen.emsThatOweReports().stream()
                             .map(em -> new Concern(
                                     "extent manager",
@@ -173,7 +173,7 @@ record Diagnosis(List<Finding> findings) {
         if (seen.status().lost() > 0) {
             findings.add(Finding.of(
                     HealthCode.CHUNK_LOST,
-                    Text.count(seen.status().lost(), "chunk") + " lost: their segments count as missing",
+                    Figures.count(seen.status().lost(), "chunk") + " lost: their segments count as missing",
                     chunks(seen.fleet(), chunk -> chunk.health() == Health.LOST)));
         }
         addSilence(findings, seen, SilenceHold.NONE, HealthCode.CHUNK_SILENT, "");
@@ -203,7 +203,7 @@ record Diagnosis(List<Finding> findings) {
             final List<Concern> chunks) {
         if (!chunks.isEmpty()) {
             findings.add(Finding.of(
-                    code, Text.count(chunks.size(), "chunk") + (chunks.size() == 1 ? one : several), chunks));
+                    code, Figures.count(chunks.size(), "chunk") + (chunks.size() == 1 ? one : several), chunks));
         }
     }
 
@@ -224,7 +224,7 @@ record Diagnosis(List<Finding> findings) {
         final boolean isTold = silent.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
                 code,
-                Text.count(silent.size(), "chunk") + " silent" + how
+                Figures.count(silent.size(), "chunk") + " silent" + how
                         + (isTold
                                 ? ", taken for lost "
                                         + when(lostAtMs, seen.status().timeMs())
@@ -245,7 +245,7 @@ record Diagnosis(List<Finding> findings) {
     private static String when(final long lostAtMs, final long nowMs) {
         return lostAtMs == 0
                 ? "only when told"
-                : "in " + Text.duration(lostAtMs - nowMs) + " ("
+                : "in " + Figures.duration(lostAtMs - nowMs) + " ("
                         + Instant.ofEpochMilli(lostAtMs).truncatedTo(ChronoUnit.SECONDS) + ")";
     }
 
@@ -267,12 +267,12 @@ record Diagnosis(List<Finding> findings) {
         }
         final List<Concern> ems = recovery.stream()
                 .filter(row -> row.missing() > 0)
-                .map(row -> new Concern("extent manager", row.em(), "", Text.count(row.missing(), "segment")))
+                .map(row -> new Concern("extent manager", row.em(), "", Figures.count(row.missing(), "segment")))
                 .toList();
         findings.add(Finding.of(
                 HealthCode.SEGMENT_MISSING,
-                Text.count(missing, "segment") + " to be rebuilt"
-                        + (atRisk == 0 ? "" : ", " + Text.count(atRisk) + " of extents that may lose no other one"),
+                Figures.count(missing, "segment") + " to be rebuilt"
+                        + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents that may lose no other one"),
                 ems));
         if (stuck >= missing) {
             findings.add(Finding.of(
@@ -286,14 +286,14 @@ record Diagnosis(List<Finding> findings) {
         if (seen.steering().poorNodes() > 0) {
             findings.add(Finding.of(
                     HealthCode.NETWORK_POOR,
-                    Text.count(seen.steering().poorNodes(), "node")
+                    Figures.count(seen.steering().poorNodes(), "node")
                             + " with a poor network, too many to be isolated: it is the network between them",
                     List.of()));
         }
         if (seen.steering().nodesBehindUplinks() > 0) {
             findings.add(Finding.of(
                     HealthCode.UPLINK_POOR,
-                    Text.count(seen.steering().nodesBehindUplinks(), "node")
+                    Figures.count(seen.steering().nodesBehindUplinks(), "node")
                             + " in racks that are fine inside, and hardly reached from outside",
                     List.of()));
         }
@@ -321,12 +321,13 @@ record Diagnosis(List<Finding> findings) {
                 (share >= FULL ? full : nearlyFull)
                         .add(InBrief.of(
                                 row,
-                                "takes " + (row.newBytes() == 0 ? "no" : "only " + Text.bytes(row.newBytes()) + " of")
+                                "takes "
+                                        + (row.newBytes() == 0 ? "no" : "only " + Figures.bytes(row.newBytes()) + " of")
                                         + " new data",
-                                HeadroomWords.taken(row)));
+                                PoolRoom.taken(row)));
             }
             final @Nullable WorstLoss loss = WorstLoss.of(row, seen.losses(), seen.fleet());
-            if (loss == null && !HeadroomWords.isLosable(row)) {
+            if (loss == null && !PoolRoom.isLosable(row)) {
                 exposed.add(InBrief.of(row, "may lose nothing now", "nothing may be lost now"));
             } else if (loss != null && loss.isWarned()) {
                 exposed.add(InBrief.of(row, "could not rebuild all that may be lost", loss.text(isMore)));

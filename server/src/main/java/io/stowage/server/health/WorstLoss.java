@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HeadroomRow;
@@ -6,7 +6,6 @@ import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Tier;
-import io.stowage.tools.output.Text;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param room  of the pool.
  * @param fleet with the names, where not all can be rebuilt.
  */
-record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
+public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
     private static final int PERCENT = 100;
 
     /** Of a pool's tier; null: the server is too old to tell. */
-    static @Nullable WorstLoss of(final HeadroomRow room, final List<LossRow> losses, final Fleet fleet) {
+    public static @Nullable WorstLoss of(final HeadroomRow room, final List<LossRow> losses, final Fleet fleet) {
         return losses.stream()
                 .filter(loss -> loss.pool() == room.pool() && loss.tier() == room.tier())
                 .findFirst()
@@ -29,7 +28,7 @@ record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
                 .orElse(null);
     }
 
-    boolean isWhole() {
+    public boolean isWhole() {
         return loss.missingBytes() == 0;
     }
 
@@ -40,7 +39,7 @@ record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
     }
 
     /** Whether something can be done about it. Three nodes with three replicas can never rebuild what is lost: that is how the site is made, and no fault. */
-    boolean isWarned() {
+    public boolean isWarned() {
         final long nodes = fleet.chunks().stream()
                 .filter(chunk -> chunk.pool() == room.pool()
                         && chunk.adminState() == AdminState.IN_USE
@@ -56,18 +55,18 @@ record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
      *
      * @param isMore whether something is lost or silent already.
      */
-    String text(final boolean isMore) {
+    public String text(final boolean isMore) {
         final boolean isTight = room.nodes() <= loss.widest();
         final String lost = " is lost" + (isMore ? " too" : "") + ", ";
         if (takesANode()) {
             return "if " + (isTight ? "a " + loss.domain().name().toLowerCase(Locale.ROOT) : domain()) + lost
                     + "it can be rebuilt only on a further node: extents have up to "
-                    + Text.count(loss.widest(), "segment") + ", each on a node of its own";
+                    + Figures.count(loss.widest(), "segment") + ", each on a node of its own";
         }
         final long percent = PERCENT * (loss.rebuiltBytes() >> 10) / Math.max(1, loss.heldBytes() >> 10);
         return "if " + domain() + lost + (percent == 0 ? "nothing" : "about " + percent + " %")
                 + " of it can be rebuilt; "
-                + Text.bytes(loss.missingBytes()) + " more on "
+                + Figures.bytes(loss.missingBytes()) + " more on "
                 + (isTight ? "its node, or a further node," : "other nodes") + " makes it all";
     }
 

@@ -1,0 +1,19 @@
+package io.stowage.server.health;
+
+/**
+ * One whom a finding concerns.
+ *
+ * @param kind   as in {@code chunk}.
+ * @param name   as people call it.
+ * @param detail what is wrong there; empty: what the finding says.
+ */
+public record Concern(String kind, int id, String name, String detail) {
+    public static Concern of(final String kind, final int id, final String name) {
+        return new Concern(kind, id, name, "");
+    }
+
+    /** As in {@code chunk 7 (n3:10201)}. */
+    public String text() {
+        return kind + ' ' + id + (name.isEmpty() ? "" : " (" + name + ')') + (detail.isEmpty() ? "" : ": " + detail);
+    }
+}

@@ -1,0 +1,94 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.PoolRow;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The chunks, nodes and pools of a cluster, and what people call them. */
+public final class Fleet {
+    /** Of a cluster of which nobody has asked. */
+    public static final Fleet NONE = new Fleet(List.of(), List.of(), List.of());
+
+    private final List<ChunkRow> chunks;
+    private final List<NodeRow> nodes;
+    private final Map<Integer, ChunkRow> chunkById;
+    private final Map<Integer, NodeRow> nodeById;
+    private final Map<Integer, PoolRow> poolById;
+
+    public Fleet(final List<ChunkRow> chunks, final List<NodeRow> nodes, final List<PoolRow> pools) {
+        this.chunks = chunks;
+        this.nodes = nodes;
+        chunkById = chunks.stream().collect(Collectors.toMap(ChunkRow::chunk, Function.identity()));
+        nodeById = nodes.stream().collect(Collectors.toMap(NodeRow::node, Function.identity()));
+        poolById = pools.stream().collect(Collectors.toMap(PoolRow::pool, Function.identity()));
+    }
+
+    public static Fleet of(final BlockingQueries state) {
+        // Chunks first: whatever one of them names is there by then.
+        return new Fleet(state.chunks(), state.nodes(), state.pools());
+    }
+
+    public List<ChunkRow> chunks() {
+        return chunks;
+    }
+
+    public List<NodeRow> nodes() {
+        return nodes;
+    }
+
+    public Collection<PoolRow> pools() {
+        return poolById.values();
+    }
+
+    public @Nullable NodeRow node(final int id) {
+        return nodeById.get(id);
+    }
+
+    public @Nullable ChunkRow find(final int chunk) {
+        return chunkById.get(chunk);
+    }
+
+    /** Node of a chunk; 0: not known. */
+    public int nodeOf(final int chunk) {
+        final ChunkRow row = chunkById.get(chunk);
+        return row == null ? 0 : row.node();
+    }
+
+    /** Pool of a chunk; 0: not known. */
+    public int poolOf(final int chunk) {
+        final ChunkRow row = chunkById.get(chunk);
+        return row == null ? 0 : row.pool();
+    }
+
+    /** As in {@code n3}; its address where it has no name. */
+    public String nodeName(final int id) {
+        final NodeRow node = nodeById.get(id);
+        if (node == null) {
+            return "node " + id;
+        }
+        return node.name().isEmpty() ? node.dataIp() : node.name();
+    }
+
+    public String poolName(final int id) {
+        final PoolRow pool = poolById.get(id);
+        return pool == null ? "pool " + id : pool.name();
+    }
+
+    /** As in {@code n3:10201}; empty where it is not known. */
+    public String chunkName(final int id) {
+        final ChunkRow chunk = chunkById.get(id);
+        return chunk == null ? "" : name(chunk);
+    }
+
+    /** As in {@code n3:10201}. */
+    public String name(final ChunkRow chunk) {
+        return Figures.address(nodeName(chunk.node()), chunk.port());
+    }
+}
