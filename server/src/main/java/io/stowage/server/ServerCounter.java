@@ -1,13 +1,14 @@
 package io.stowage.server;
 
 import io.stowage.server.admin.Metric;
+import io.stowage.server.admin.Metric.Type;
 import java.util.List;
 
 /**
  * The server's own Aeron counters, visible in AeronStat beside the driver's, and at the admin port as metrics. Type ids are unique and never used twice; the
  * first thousand belong to Aeron.
  */
-public enum ServerCounter implements Metric {
+public enum ServerCounter {
     /** Commands written into the log and applied. */
     COMMANDS(1001, "commands", Type.COUNTER, "stowage_commands", "commands written into the log and applied"),
 
@@ -169,23 +170,8 @@ public enum ServerCounter implements Metric {
         return "stowage: " + label;
     }
 
-    @Override
-    public Type type() {
-        return type;
-    }
-
-    @Override
-    public String metricName() {
-        return metricName;
-    }
-
-    @Override
-    public String description() {
-        return description;
-    }
-
-    @Override
-    public List<String> labels() {
-        return List.of();
+    /** As the admin port tells it. */
+    public Metric metric() {
+        return new Metric(type, metricName, description, List.of());
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.CncFileDescriptor;
 import io.stowage.codecs.Role;
 import io.stowage.server.admin.AdminSettings;
-import io.stowage.server.admin.HostMetric;
 import io.stowage.server.admin.Metric;
+import io.stowage.server.admin.Metrics;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -92,14 +92,14 @@ class AdminPortTest {
             assertThat(hasWaited).isTrue();
             assertThat(Arrays.stream(ServerCounter.values())
                             .filter(counter -> !ELSEWHERE.contains(counter) && counter != ServerCounter.REPLIES_WAITING)
-                            .map(AdminPortTest::exposedName))
+                            .map(counter -> exposedName(counter.metric())))
                     .allSatisfy(name -> {
                         // The longest batch may have been the first one of all.
                         final double least = name.contains("longest") ? 0 : before.getOrDefault(name, 0.0);
                         assertThat(after.get(name)).as(name).isNotNull().isNotEqualTo(least);
                     });
-            assertThat(after.get(HostMetric.BATCH_TIME.metricName() + "_count"))
-                    .isGreaterThan(before.get(HostMetric.BATCH_TIME.metricName() + "_count"));
+            assertThat(after.get(Metrics.BATCH_TIME.metricName() + "_count"))
+                    .isGreaterThan(before.get(Metrics.BATCH_TIME.metricName() + "_count"));
         }
     }
 

@@ -9,9 +9,9 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.ChunkMetric;
-import io.stowage.server.admin.ClusterMetric;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.Metric;
+import io.stowage.server.admin.Metrics;
 import io.stowage.sim.log.LogEntry;
 import io.stowage.sim.scenario.EngineTarget;
 import io.stowage.sim.scenario.ScenarioRunner;
@@ -75,7 +75,7 @@ class ClusterMetricsTest {
         }
 
         final List<String> names = Stream.concat(
-                        Stream.of(ClusterMetric.values()),
+                        Metrics.ofCluster().stream(),
                         Stream.of(ChunkMetric.values())
                                 .flatMap(metric ->
                                         Stream.of(ChunkMetric.Scope.values()).map(metric::of)))
@@ -90,9 +90,9 @@ class ClusterMetricsTest {
     void shouldTellWhatHealthFindsAndAskTheEngineForEachListingOnce() throws IOException {
         status.leadsWhen(() -> true);
         try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
-                AdminServer server = Objects.requireNonNull(
-                        AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
-            logOf(OWN.resolve("lost-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+                AdminServer server =
+                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+            logOf(MANUAL.resolve("silent-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
 
             assertThat(page(engine, server.url() + "/metrics").lines())

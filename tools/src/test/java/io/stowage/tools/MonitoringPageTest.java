@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.server.ServerCounter;
 import io.stowage.server.admin.ChunkMetric;
-import io.stowage.server.admin.ClusterMetric;
-import io.stowage.server.admin.HostMetric;
 import io.stowage.server.admin.Metric;
+import io.stowage.server.admin.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,9 +102,9 @@ class MonitoringPageTest {
 
     private static List<Metric> metrics() {
         return Stream.of(
-                        Stream.of(HostMetric.values()),
-                        Stream.of(ServerCounter.values()),
-                        Stream.of(ClusterMetric.values()),
+                        Metrics.ofHost().stream(),
+                        Stream.of(ServerCounter.values()).map(ServerCounter::metric),
+                        Metrics.ofCluster().stream(),
                         Stream.of(ChunkMetric.Scope.values())
                                 .flatMap(
                                         scope -> Stream.of(ChunkMetric.values()).map(metric -> metric.of(scope))))

@@ -42,7 +42,6 @@ public enum ChunkMetric {
         CHUNK("stowage_chunk_", "chunk", "node", "brick", "zone", "rack", "pool");
 
         private final String prefix;
-        /** With blanks between them. */
         private final String labels;
 
         Scope(final String prefix, final String... labels) {
@@ -51,7 +50,7 @@ public enum ChunkMetric {
         }
 
         List<String> labels() {
-            return Metric.split(labels);
+            return split(labels);
         }
     }
 
@@ -66,20 +65,18 @@ public enum ChunkMetric {
     }
 
     List<String> ownLabels() {
-        return Metric.split(ownLabels);
+        return split(ownLabels);
     }
 
     /** The figure as one page tells it. */
     public Metric of(final Scope scope) {
         final List<String> labels = new ArrayList<>(scope.labels());
         labels.addAll(ownLabels());
-        return new Scoped(scope.prefix + suffix, description, List.copyOf(labels));
+        return new Metric(Metric.Type.GAUGE, scope.prefix + suffix, description, List.copyOf(labels));
     }
 
-    private record Scoped(String metricName, String description, List<String> labels) implements Metric {
-        @Override
-        public Type type() {
-            return Type.GAUGE;
-        }
+    /** Enums keep labels as one text, for a list may change. */
+    private static List<String> split(final String labels) {
+        return labels.isEmpty() ? List.of() : List.of(labels.split(" "));
     }
 }

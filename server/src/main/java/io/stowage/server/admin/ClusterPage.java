@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +57,7 @@ final class ClusterPage {
         for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.MEMBER_SILENT))) {
             for (final Level level : code.levels()) {
                 final boolean isFound = found.stream().anyMatch(each -> each.code() == code && each.level() == level);
-                page.add(ClusterMetric.FINDING, isFound ? 1 : 0, code.name(), level.toString());
+                page.add(Metrics.FINDING, isFound ? 1 : 0, code.name(), level.toString());
             }
         }
     }
@@ -64,12 +65,12 @@ final class ClusterPage {
     void addCluster() {
         final ClusterStatus status = state.status();
         final SteeringStatus steering = state.steering();
-        page.add(ClusterMetric.NODES, status.nodes());
-        page.add(ClusterMetric.ELIGIBLE, status.eligible());
-        page.add(ClusterMetric.POOR_NODES, steering.poorNodes());
-        page.add(ClusterMetric.CUT_OFF_NODES, steering.nodesBehindUplinks());
-        page.add(ClusterMetric.LEVEL, state.rules().level());
-        page.add(ClusterMetric.REPORTS_OWED, state.emsThatOweReports().size());
+        page.add(Metrics.NODES, status.nodes());
+        page.add(Metrics.ELIGIBLE, status.eligible());
+        page.add(Metrics.POOR_NODES, steering.poorNodes());
+        page.add(Metrics.CUT_OFF_NODES, steering.nodesBehindUplinks());
+        page.add(Metrics.LEVEL, state.rules().level());
+        page.add(Metrics.REPORTS_OWED, state.emsThatOweReports().size());
     }
 
     /** What pools could take and lose. */
@@ -78,14 +79,14 @@ final class ClusterPage {
         for (final HeadroomRow row : state.headroom()) {
             final String pool = row.name();
             final String tier = lower(row.tier());
-            page.add(ClusterMetric.POOL_NEW, row.newBytes(), pool, tier);
-            page.add(ClusterMetric.POOL_KEPT, row.keptBytes(), pool, tier);
-            page.add(ClusterMetric.POOL_STRANDED, usable.next().strandedBytes(), pool, tier);
-            page.add(ClusterMetric.POOL_LOSABLE, row.losableChunks(), pool, tier, "chunk");
-            page.add(ClusterMetric.POOL_LOSABLE, row.losableNodes(), pool, tier, "node");
-            page.add(ClusterMetric.POOL_LOSABLE, row.losableBricks(), pool, tier, "brick");
-            page.add(ClusterMetric.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
-            page.add(ClusterMetric.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
+            page.add(Metrics.POOL_NEW, row.newBytes(), pool, tier);
+            page.add(Metrics.POOL_KEPT, row.keptBytes(), pool, tier);
+            page.add(Metrics.POOL_STRANDED, usable.next().strandedBytes(), pool, tier);
+            page.add(Metrics.POOL_LOSABLE, row.losableChunks(), pool, tier, "chunk");
+            page.add(Metrics.POOL_LOSABLE, row.losableNodes(), pool, tier, "node");
+            page.add(Metrics.POOL_LOSABLE, row.losableBricks(), pool, tier, "brick");
+            page.add(Metrics.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
+            page.add(Metrics.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
         }
     }
 
@@ -93,23 +94,23 @@ final class ClusterPage {
         final long nowMs = state.status().timeMs();
         for (final EmRow row : state.ems()) {
             final String em = Integer.toUnsignedString(row.em());
-            page.add(ClusterMetric.EM_SILENCE, Math.max(0, nowMs - row.lastSeenMs()) / MS_PER_SECOND, em);
-            page.add(ClusterMetric.EM_RESERVED, row.pendingBytes(), em);
-            page.add(ClusterMetric.EM_REPORTED, row.reportedBytes(), em);
-            page.add(ClusterMetric.EM_RESERVATIONS, row.versions(), em);
+            page.add(Metrics.EM_SILENCE, Math.max(0, nowMs - row.lastSeenMs()) / MS_PER_SECOND, em);
+            page.add(Metrics.EM_RESERVED, row.pendingBytes(), em);
+            page.add(Metrics.EM_REPORTED, row.reportedBytes(), em);
+            page.add(Metrics.EM_RESERVATIONS, row.versions(), em);
             final long oldestMs = reservations(row).stream()
                     .mapToLong(ReservationRow::sinceMs)
                     .reduce(nowMs, Math::min);
-            page.add(ClusterMetric.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
+            page.add(Metrics.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
         }
         for (final RecoveryRow row : state.recovery()) {
             final String em = Integer.toUnsignedString(row.em());
-            page.add(ClusterMetric.EM_REPOSITIONS, row.repositions(), em);
-            page.add(ClusterMetric.EM_MISSING, row.missingAtRisk(), em, "none");
-            page.add(ClusterMetric.EM_MISSING, row.missingOneLeft(), em, "one");
-            page.add(ClusterMetric.EM_MISSING, row.missingMoreLeft(), em, "more");
-            page.add(ClusterMetric.EM_WAITING, row.waitingForSlot(), em, "slot");
-            page.add(ClusterMetric.EM_WAITING, row.waitingForSpace(), em, "space");
+            page.add(Metrics.EM_REPOSITIONS, row.repositions(), em);
+            page.add(Metrics.EM_MISSING, row.missingAtRisk(), em, "none");
+            page.add(Metrics.EM_MISSING, row.missingOneLeft(), em, "one");
+            page.add(Metrics.EM_MISSING, row.missingMoreLeft(), em, "more");
+            page.add(Metrics.EM_WAITING, row.waitingForSlot(), em, "slot");
+            page.add(Metrics.EM_WAITING, row.waitingForSpace(), em, "space");
         }
     }
 
@@ -130,24 +131,16 @@ final class ClusterPage {
         final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
         final Map<List<String>, Sums> all = new LinkedHashMap<>();
         state.chunks(row -> {
-                    final String address =
-                            IpAddresses.format(row.ip().high(), row.ip().low());
-                    final Place node = nodes.getOrDefault((int) row.node(), Place.UNKNOWN);
-                    final String pool = pools.getOrDefault((int) row.pool(), "");
-                    final List<String> labels = scope == Scope.RACK
-                            ? List.of(node.zone, node.rack, pool)
-                            : List.of(
-                                    Figures.address(address, row.port()),
-                                    node.name,
-                                    node.brick,
-                                    node.zone,
-                                    node.rack,
-                                    pool);
-                    final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
-                    sums.add(row);
-                    return Map.entry((int) row.chunk(), sums);
-                })
-                .forEach(chunk -> sumsOfChunk.put(chunk.getKey(), chunk.getValue()));
+            final Place node = nodes.getOrDefault((int) row.node(), Place.UNKNOWN);
+            final String pool = pools.getOrDefault((int) row.pool(), "");
+            final List<String> labels = scope == Scope.RACK
+                    ? List.of(node.zone, node.rack, pool)
+                    : List.of(endpoint(row), node.name, node.brick, node.zone, node.rack, pool);
+            final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
+            sums.add(row);
+            sumsOfChunk.put((int) row.chunk(), sums);
+            return null;
+        });
         // A chunk that was registered since is told the next time.
         state.space().forEach(row -> {
             final Sums sums = sumsOfChunk.get(row.chunk());
@@ -177,14 +170,14 @@ final class ClusterPage {
 
     /** Figures of some chunks together. */
     private static final class Sums {
+        private static final Map<Health, Key> HEALTHS = EnumSet.complementOf(EnumSet.of(Health.NULL_VAL)).stream()
+                .collect(Collectors.toMap(
+                        health -> health, health -> new Key(ChunkMetric.HEALTH, List.of(lower(health)))));
+
         private final Map<Key, long[]> values = new LinkedHashMap<>();
 
         void add(final ChunksReplyDecoder.RowsDecoder row) {
-            for (final Health health : Health.values()) {
-                if (health != Health.NULL_VAL) {
-                    add(ChunkMetric.HEALTH, row.health() == health ? 1 : 0, lower(health));
-                }
-            }
+            HEALTHS.forEach((health, key) -> add(key, row.health() == health ? 1 : 0));
             add(ChunkMetric.ISOLATED, row.isolation() == Isolation.NONE ? 0 : 1);
             add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
             add(ChunkMetric.SLOTS, row.slots());
@@ -211,8 +204,16 @@ final class ClusterPage {
         }
 
         private void add(final ChunkMetric metric, final long value, final String... labels) {
-            values.computeIfAbsent(new Key(metric, List.of(labels)), first -> new long[1])[0] += value;
+            add(new Key(metric, List.of(labels)), value);
         }
+
+        private void add(final Key key, final long value) {
+            values.computeIfAbsent(key, first -> new long[1])[0] += value;
+        }
+    }
+
+    private static String endpoint(final ChunksReplyDecoder.RowsDecoder row) {
+        return Figures.address(IpAddresses.format(row.ip().high(), row.ip().low()), row.port());
     }
 
     private static String lower(final Enum<?> value) {

@@ -38,9 +38,9 @@ final class HostMetrics {
         return () -> {
             final MetricPage page = new MetricPage();
             final ServerCounters counters = status.counters();
-            page.add(HostMetric.INFO, 1, version, Objects.toString(status.cluster(), ""));
-            page.add(HostMetric.READY, status.obstacle().isEmpty() ? 1 : 0);
-            page.add(HostMetric.LEADS, status.isLeading() ? 1 : 0);
+            page.add(Metrics.INFO, 1, version, Objects.toString(status.cluster(), ""));
+            page.add(Metrics.READY, status.obstacle().isEmpty() ? 1 : 0);
+            page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
             if (counters != null) {
                 addCounters(page, counters);
             }
@@ -65,7 +65,8 @@ final class HostMetrics {
     private static void addCounters(final MetricPage page, final ServerCounters counters) {
         for (final ServerCounter counter : ServerCounter.values()) {
             final long value = counters.get(counter);
-            page.add(counter, counter.metricName().endsWith("_seconds") ? value / NS_PER_SECOND : (double) value);
+            final Metric metric = counter.metric();
+            page.add(metric, metric.metricName().endsWith("_seconds") ? value / NS_PER_SECOND : (double) value);
         }
     }
 
@@ -73,7 +74,7 @@ final class HostMetrics {
         final double seconds =
                 (counters.get(ServerCounter.JOURNAL_TIME) + counters.get(ServerCounter.APPLY_TIME)) / NS_PER_SECOND;
         return new HistogramSnapshot(
-                new MetricMetadata(HostMetric.BATCH_TIME.metricName(), HostMetric.BATCH_TIME.description()),
+                new MetricMetadata(Metrics.BATCH_TIME.metricName(), Metrics.BATCH_TIME.description()),
                 List.of(new HistogramDataPointSnapshot(
                         status.batchTimes().buckets(), seconds, Labels.EMPTY, Exemplars.EMPTY, 0)));
     }

@@ -2,36 +2,20 @@ package io.stowage.server.admin;
 
 import java.util.List;
 
-/** A figure that the admin port tells, as the manual lists it. */
-public interface Metric {
+/**
+ * A figure that the admin port tells, as the manual lists it.
+ *
+ * @param metricName with the unit at the end, as in {@code stowage_journal_seconds}; Prometheus adds {@code _total} to counters.
+ * @param labels     that tell its values apart; none: there is one value.
+ */
+public record Metric(Type type, String metricName, String description, List<String> labels) {
     /** How its value behaves. */
-    enum Type {
+    public enum Type {
         /** Only grows, from 0 at the start. */
         COUNTER,
         /** Goes up and down. */
         GAUGE,
         /** Counts by size. */
         HISTOGRAM
-    }
-
-    /** How its value behaves. */
-    Type type();
-
-    /**
-     * Its name, with the unit at the end; Prometheus adds {@code _total} to counters.
-     *
-     * @return as in {@code stowage_sessions}.
-     */
-    String metricName();
-
-    /** What it counts. */
-    String description();
-
-    /** What tells its values apart: names of labels; none: there is one value. */
-    List<String> labels();
-
-    /** Labels as enums keep them, for a list may change. */
-    static List<String> split(final String labels) {
-        return labels.isEmpty() ? List.of() : List.of(labels.split(" "));
     }
 }

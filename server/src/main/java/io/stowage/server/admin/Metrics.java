@@ -1,0 +1,85 @@
+package io.stowage.server.admin;
+
+import io.stowage.server.admin.Metric.Type;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The metrics beside a host's counters and those of chunks, in the order of the manual. */
+public final class Metrics {
+    private static final List<Metric> HOST = new ArrayList<>();
+    private static final List<Metric> CLUSTER = new ArrayList<>();
+
+    static final Metric INFO = host(
+            Type.GAUGE, "stowage_build", "always 1; labels tell the version and the cluster", "version", "cluster");
+    static final Metric READY =
+            host(Type.GAUGE, "stowage_ready", "1 while the host serves, else 0: /readyz says what it waits for");
+    static final Metric LEADS = host(
+            Type.GAUGE, "stowage_leader", "1 where the host answers clients: a leader, or a server that stands alone");
+
+    /** Latency. */
+    public static final Metric BATCH_TIME = host(
+            Type.HISTOGRAM,
+            "stowage_batch_seconds",
+            "how long batches took to be journaled, applied and answered; in a cluster each command is one");
+
+    static final Metric FINDING =
+            cluster("stowage_finding", "1 while `stowage health` finds this, else 0", "code", "level");
+    static final Metric NODES = cluster("stowage_nodes", "nodes that are known");
+    static final Metric POOR_NODES =
+            cluster("stowage_nodes_poor", "nodes with a poor network that are too many to be isolated");
+    static final Metric CUT_OFF_NODES =
+            cluster("stowage_nodes_behind_uplinks", "nodes of racks that are hardly reached from outside");
+    static final Metric ELIGIBLE = cluster("stowage_chunks_eligible", "chunks that are ready for new segments");
+    static final Metric LEVEL = cluster("stowage_rules_level", "level of the rules in force");
+    static final Metric REPORTS_OWED =
+            cluster("stowage_reports_owed", "extent managers that must report before anything is placed again");
+    static final Metric POOL_NEW =
+            cluster("stowage_pool_new_bytes", "what new data may still take of a pool", "pool", "tier");
+    static final Metric POOL_KEPT =
+            cluster("stowage_pool_kept_bytes", "room that is kept for a rebuild", "pool", "tier");
+    static final Metric POOL_STRANDED = cluster(
+            "stowage_pool_stranded_bytes", "free room that extents over several nodes cannot use", "pool", "tier");
+    static final Metric POOL_LOSABLE = cluster(
+            "stowage_pool_losable",
+            "largest domains that may be lost one after the other, so that everything can still be rebuilt",
+            "pool",
+            "tier",
+            "domain");
+    static final Metric EM_SILENCE = cluster("stowage_em_silence_seconds", "time since its last command", "em");
+    static final Metric EM_REPORTED = cluster("stowage_em_reported_bytes", "full size of what it reported last", "em");
+    static final Metric EM_RESERVED = cluster("stowage_em_reserved_bytes", "reserved, and not yet reported", "em");
+    static final Metric EM_RESERVATIONS =
+            cluster("stowage_em_reservations", "space versions with open reservations", "em");
+    static final Metric EM_OLDEST =
+            cluster("stowage_em_oldest_reservation_seconds", "age of its oldest open reservation", "em");
+    static final Metric EM_MISSING = cluster(
+            "stowage_em_missing_segments",
+            "segments to be rebuilt, by what their extents may still lose: none, one, more",
+            "em",
+            "may_lose");
+    static final Metric EM_WAITING =
+            cluster("stowage_em_waiting_segments", "of these waiting for a slot, or for space", "em", "for");
+    static final Metric EM_REPOSITIONS = cluster("stowage_em_repositions", "its repositions that hold slots", "em");
+
+    private Metrics() {}
+
+    /** What every host tells of itself, whether it leads or not. */
+    public static List<Metric> ofHost() {
+        return List.copyOf(HOST);
+    }
+
+    /** What the host that leads tells of the cluster, its pools and its extent managers. */
+    public static List<Metric> ofCluster() {
+        return List.copyOf(CLUSTER);
+    }
+
+    private static Metric host(final Type type, final String name, final String description, final String... labels) {
+        HOST.add(new Metric(type, name, description, List.of(labels)));
+        return HOST.getLast();
+    }
+
+    private static Metric cluster(final String name, final String description, final String... labels) {
+        CLUSTER.add(new Metric(Type.GAUGE, name, description, List.of(labels)));
+        return CLUSTER.getLast();
+    }
+}
