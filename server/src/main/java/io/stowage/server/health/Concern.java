@@ -1,5 +1,8 @@
 package io.stowage.server.health;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /**
  * One whom a finding concerns.
  *
@@ -15,5 +18,14 @@ public record Concern(String kind, int id, String name, String detail) {
     /** As in {@code chunk 7 (n3:10201)}. */
     public String text() {
         return kind + ' ' + id + (name.isEmpty() ? "" : " (" + name + ')') + (detail.isEmpty() ? "" : ": " + detail);
+    }
+
+    Map<String, Object> json() {
+        final Map<String, Object> json = new LinkedHashMap<>();
+        json.put("kind", kind);
+        json.put("id", id);
+        json.put("name", name);
+        json.put("detail", detail);
+        return json;
     }
 }

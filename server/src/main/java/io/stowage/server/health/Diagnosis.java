@@ -68,7 +68,7 @@ public record Diagnosis(List<Finding> findings) {
     public Map<String, @Nullable Object> page() {
         final Map<String, @Nullable Object> page = new LinkedHashMap<>();
         page.put("health", level());
-        page.put("findings", findings.stream().map(Finding::told).toList());
+        page.put("findings", findings.stream().map(Finding::json).toList());
         return page;
     }
 

@@ -1,6 +1,8 @@
 package io.stowage.server.health;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Something that is wrong with a cluster.
@@ -26,10 +28,14 @@ public record Finding(HealthCode code, Level level, String summary, List<Concern
         return code + ": " + summary;
     }
 
-    /** As programs get it, with what helps: these are the names of the JSON. */
-    public record Told(HealthCode code, Level level, String summary, List<Concern> concerns, String hint) {}
-
-    Told told() {
-        return new Told(code, level, summary, concerns, code.hint());
+    /** For programs, with what helps. */
+    Map<String, Object> json() {
+        final Map<String, Object> json = new LinkedHashMap<>();
+        json.put("code", code);
+        json.put("level", level);
+        json.put("summary", summary);
+        json.put("concerns", concerns.stream().map(Concern::json).toList());
+        json.put("hint", code.hint());
+        return json;
     }
 }
