@@ -1,24 +1,18 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.FailureDomain;
-import io.stowage.codecs.Tier;
-import io.stowage.engine.state.RulesLevel;
-import io.stowage.server.health.Fleet;
 import io.stowage.server.health.PoolRoom;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a pool could lose, and what it still takes, in words. */
-public final class HeadroomWords {
+final class HeadroomWords {
     private static final String INDENT = "          ";
 
     private HeadroomWords() {}
@@ -59,23 +53,6 @@ public final class HeadroomWords {
                 ? fitting
                 : fitting + "; " + Text.bytes(row.strandedThere()) + " on " + node + " cannot be used: it takes "
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
-    }
-
-    /** Why a pool takes no more new data though it has room, and what helps: clauses that go on after what is left. */
-    public static String refusal(final BlockingOperator operator, final int pool, final Tier tier) {
-        final List<LossRow> losses = operator.worstLosses();
-        final Fleet fleet = Fleet.of(operator);
-        final String settings = (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
-                + "REBUILD_HEADROOM";
-        return operator.headroom().stream()
-                        .filter(row -> row.pool() == pool && row.tier() == tier)
-                        .map(row -> loss(WorstLoss.of(row, losses, fleet)))
-                        .collect(Collectors.joining("", "; the rest stays free for rebuilds", ""))
-                + "; free or add space, or lower " + settings;
-    }
-
-    private static String loss(final @Nullable WorstLoss loss) {
-        return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
     }
 
     private static String losable(final HeadroomRow row, final boolean isMore) {

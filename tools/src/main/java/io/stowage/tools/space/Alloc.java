@@ -1,25 +1,19 @@
 package io.stowage.tools.space;
 
-import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.Allocation;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Funnel;
-import io.stowage.client.blocking.Outcome;
 import io.stowage.client.space.ReserveRequest;
-import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Purpose;
-import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.cluster.ClientCommand;
-import io.stowage.tools.cluster.HeadroomWords;
 import io.stowage.tools.cluster.Named;
-import io.stowage.tools.explain.UnusableChunks;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Table;
@@ -155,12 +149,13 @@ public final class Alloc extends ClientCommand {
             final AllocatedItem item = allocation.items().getFirst();
             reserved = reserved.and(item);
             if (item.result() != ResultCode.OK) {
+                final RefusalText text =
+                        new RefusalText(operator, poolId, spaceClass, told, count, partial, !exclude.isEmpty());
                 throw refused(
                         operator,
                         reserved,
                         item,
-                        why(
-                                operator,
+                        text.why(
                                 allocation.outcome(),
                                 item,
                                 asked,
@@ -187,85 +182,6 @@ public final class Alloc extends ClientCommand {
         excluded.forEach(request::exclude);
         held.forEach(request::existing);
         return request;
-    }
-
-    private String why(
-            final BlockingOperator operator,
-            final Outcome outcome,
-            final AllocatedItem item,
-            final int asked,
-            final int had) {
-        final String tellsMore = outcome.position() > 0
-                ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
-                : "";
-        if (outcome.reason() == Reason.REBUILD_HEADROOM) {
-            return item.result() + ": " + Text.bytes(outcome.found()) + " are needed for an extent, and "
-                    + Text.bytes(outcome.expected()) + " are left for new data"
-                    + (asked > 1 ? " after those before it" : "") + headroom(operator)
-                    + allOrNone(operator, item, had) + tellsMore;
-        }
-        if (!isExplainedByFunnel(item.result(), outcome.reason())) {
-            return item.result() + ": "
-                    + ResultText.of(outcome.result(), outcome.reason(), outcome.expected(), outcome.found())
-                    + allOrNone(operator, item, had)
-                    + tellsMore;
-        }
-        if (item.funnel().notIsolated() == 0) {
-            final UnusableChunks unusable = unusable(operator);
-            return unusable.why(item.funnel().registered()) + "; "
-                    + unusable.remedy(item.funnel().registered()) + tellsMore;
-        }
-        return item.result() + ": "
-                + RefusalText.of(item.funnel(), resiliency.told().segments(), asked > 1)
-                + allOrNone(operator, item, had) + tellsMore;
-    }
-
-    private String allOrNone(final BlockingOperator operator, final AllocatedItem item, final int had) {
-        return count > 1 && !partial && item.result() == ResultCode.NO_SPACE
-                ? "; of the " + Text.count(count)
-                        + " extents of a request all are granted or none: ask for fewer" + fitting(operator, had)
-                        + ", or take what fits with --partial"
-                : "";
-    }
-
-    /** How many fit, of the usual kinds, with those that were granted before. */
-    private String fitting(final BlockingOperator operator, final int had) {
-        final int replicas = resiliency.told().replicas();
-        if (spaceClass.segmentBytes() != 0 || !exclude.isEmpty() || (replicas != 2 && replicas != 3)) {
-            return "";
-        }
-        final int id = poolId(operator);
-        return operator.usableRoom().stream()
-                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                .map(row ->
-                        " (" + Text.count(had + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
-                .findFirst()
-                .orElse("");
-    }
-
-    private String headroom(final BlockingOperator operator) {
-        return HeadroomWords.refusal(operator, poolId(operator), spaceClass.tier());
-    }
-
-    private int poolId(final BlockingOperator operator) {
-        final int named = pool.pool(operator);
-        return named == 0 ? operator.pools().getFirst().pool() : named;
-    }
-
-    private UnusableChunks unusable(final BlockingOperator operator) {
-        final int id = poolId(operator);
-        final UnusableChunks unusable = new UnusableChunks();
-        operator.chunks().stream()
-                .filter(chunk -> chunk.pool() == id)
-                .forEach(chunk ->
-                        unusable.add(chunk.adminState(), chunk.health(), chunk.isolation() == Isolation.MAINTENANCE));
-        return unusable;
-    }
-
-    /** Chunks were counted where some lacked; what cannot be meant and what is kept for a rebuild has a reason of its own. */
-    private static boolean isExplainedByFunnel(final ResultCode result, final Reason reason) {
-        return reason == Reason.NONE
-                && (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN || result == ResultCode.PARTIAL);
     }
 
     /**

@@ -1,12 +1,130 @@
 package io.stowage.tools.space;
 
+import io.stowage.client.ResultText;
+import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Funnel;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.WorstLoss;
+import io.stowage.tools.explain.UnusableChunks;
+import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Says why an allocation was refused: which filter left too few chunks, and what can be done about it. */
-final class RefusalText {
-    private RefusalText() {}
+/**
+ * Says why an allocation by hand was refused, and what can be done about it.
+ *
+ * @param pool  id; 0: the default pool.
+ * @param count extents that were wanted in all.
+ */
+record RefusalText(
+        BlockingOperator operator,
+        int pool,
+        ClassOptions spaceClass,
+        Resiliency.Told resiliency,
+        int count,
+        boolean isPartial,
+        boolean hasExcluded) {
+    /**
+     * One line.
+     *
+     * @param asked extents of the request that was refused.
+     * @param had   extents that were granted so far.
+     */
+    String why(final Outcome outcome, final AllocatedItem item, final int asked, final int had) {
+        final String tellsMore = outcome.position() > 0
+                ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
+                : "";
+        if (outcome.reason() == Reason.REBUILD_HEADROOM) {
+            return item.result() + ": " + Text.bytes(outcome.found()) + " are needed for an extent, and "
+                    + Text.bytes(outcome.expected()) + " are left for new data"
+                    + (asked > 1 ? " after those before it" : "") + headroom()
+                    + allOrNone(item, had) + tellsMore;
+        }
+        if (!isExplainedByFunnel(item.result(), outcome.reason())) {
+            return item.result() + ": "
+                    + ResultText.of(outcome.result(), outcome.reason(), outcome.expected(), outcome.found())
+                    + allOrNone(item, had)
+                    + tellsMore;
+        }
+        if (item.funnel().notIsolated() == 0) {
+            final UnusableChunks unusable = unusable();
+            return unusable.why(item.funnel().registered()) + "; "
+                    + unusable.remedy(item.funnel().registered()) + tellsMore;
+        }
+        return item.result() + ": "
+                + of(item.funnel(), resiliency.segments(), asked > 1)
+                + allOrNone(item, had) + tellsMore;
+    }
+
+    private String allOrNone(final AllocatedItem item, final int had) {
+        return count > 1 && !isPartial && item.result() == ResultCode.NO_SPACE
+                ? "; of the " + Text.count(count)
+                        + " extents of a request all are granted or none: ask for fewer" + fitting(had)
+                        + ", or take what fits with --partial"
+                : "";
+    }
+
+    /** How many fit, of the usual kinds, with those that were granted before. */
+    private String fitting(final int had) {
+        final int replicas = resiliency.replicas();
+        if (spaceClass.segmentBytes() != 0 || hasExcluded || (replicas != 2 && replicas != 3)) {
+            return "";
+        }
+        final int id = poolId();
+        return operator.usableRoom().stream()
+                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                .map(row ->
+                        " (" + Text.count(had + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Why a pool takes no more new data though it has room, and what helps: clauses that go on after what is left. */
+    private String headroom() {
+        final int id = poolId();
+        final List<LossRow> losses = operator.worstLosses();
+        final Fleet fleet = Fleet.of(operator);
+        final String settings = (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
+                + "REBUILD_HEADROOM";
+        return operator.headroom().stream()
+                        .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                        .map(row -> loss(WorstLoss.of(row, losses, fleet)))
+                        .collect(Collectors.joining("", "; the rest stays free for rebuilds", ""))
+                + "; free or add space, or lower " + settings;
+    }
+
+    private static String loss(final @Nullable WorstLoss loss) {
+        return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
+    }
+
+    private UnusableChunks unusable() {
+        final int id = poolId();
+        final UnusableChunks unusable = new UnusableChunks();
+        operator.chunks().stream()
+                .filter(chunk -> chunk.pool() == id)
+                .forEach(chunk ->
+                        unusable.add(chunk.adminState(), chunk.health(), chunk.isolation() == Isolation.MAINTENANCE));
+        return unusable;
+    }
+
+    /** Chunks were counted where some lacked; what cannot be meant and what is kept for a rebuild has a reason of its own. */
+    private static boolean isExplainedByFunnel(final ResultCode result, final Reason reason) {
+        return reason == Reason.NONE
+                && (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN || result == ResultCode.PARTIAL);
+    }
+
+    private int poolId() {
+        return pool == 0 ? operator.pools().getFirst().pool() : pool;
+    }
 
     /** A filter of the placement: what is left after it, and what to do where that is too little. */
     private record Step(String name, long left, String advice) {}
