@@ -1,10 +1,12 @@
 package io.stowage.sim.scenario;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 
-/** The name that somebody probably meant: that with the smallest edit distance (Levenshtein), if it is near at all. */
-final class NearestName {
+/** Finds what somebody may have meant by a name that is not known, in a scenario or on the command line. */
+public final class NearestName {
     /** Nobody mistypes a name into one of this length, and to compare it would take long. */
     private static final int LONGEST = 64;
 
@@ -27,22 +29,41 @@ final class NearestName {
         return nearest.isEmpty() ? "" : "; did you mean '" + nearest + "'?";
     }
 
-    private static int distance(final String a, final String b) {
-        int[] previous = new int[b.length() + 1];
-        int[] current = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
+    /**
+     * The nearest name.
+     *
+     * @param known names, at least one.
+     * @return the one with the fewest letters to change.
+     */
+    public static String of(final String name, final List<String> known) {
+        return known.stream()
+                .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
+                .orElseThrow();
+    }
+
+    /** The nearest name, if it is near enough to be meant: empty where none is. */
+    public static String near(final String name, final List<String> known) {
+        final String nearest = known.isEmpty() ? "" : of(name, known);
+        return nearest.isEmpty() || distance(name, nearest) > Math.max(1, name.length() / 2) ? "" : nearest;
+    }
+
+    /** How far two names are apart (Levenshtein): the least number of letters to insert, delete or replace. */
+    private static int distance(final String from, final String to) {
+        int[] previous = new int[to.length() + 1];
+        int[] current = new int[to.length() + 1];
+        for (int j = 0; j <= to.length(); j++) {
             previous[j] = j;
         }
-        for (int i = 1; i <= a.length(); i++) {
+        for (int i = 1; i <= from.length(); i++) {
             current[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                final int replaced = previous[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+            for (int j = 1; j <= to.length(); j++) {
+                final int replaced = previous[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
                 current[j] = Math.min(replaced, Math.min(previous[j], current[j - 1]) + 1);
             }
             final int[] swap = previous;
             previous = current;
             current = swap;
         }
-        return previous[b.length()];
+        return previous[to.length()];
     }
 }

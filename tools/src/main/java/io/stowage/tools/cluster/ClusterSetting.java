@@ -3,7 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.state.Setting;
-import io.stowage.tools.config.NearestName;
+import io.stowage.sim.scenario.NearestName;
 import io.stowage.tools.config.Quantity;
 import io.stowage.tools.config.Typed;
 import io.stowage.tools.output.Text;

@@ -1,6 +1,7 @@
 package io.stowage.tools.config;
 
 import com.typesafe.config.ConfigValue;
+import io.stowage.sim.scenario.NearestName;
 import io.stowage.tools.ToolException;
 import java.nio.file.Files;
 import java.nio.file.Path;

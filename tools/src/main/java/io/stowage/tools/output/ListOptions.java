@@ -1,6 +1,6 @@
 package io.stowage.tools.output;
 
-import io.stowage.tools.config.NearestName;
+import io.stowage.sim.scenario.NearestName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
