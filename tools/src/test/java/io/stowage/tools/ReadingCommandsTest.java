@@ -1,0 +1,143 @@
+package io.stowage.tools;
+
+import static io.stowage.tools.ClusterCommandsTest.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** Commands that only look at a cluster, or are refused: they change nothing, and share one server. */
+@Timeout(300)
+class ReadingCommandsTest {
+    private static final long TIB = 1L << 40;
+
+    @TempDir
+    private static Path directory;
+
+    private static TestServer server;
+
+    @BeforeAll
+    static void launch() {
+        server = TestServer.launch(directory);
+        // Nobody keeps the chunks alive, and a busy machine takes its time.
+        server.run("config", "set", "RECOVER_DELAY_MS", "2h").text();
+        server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "1h").text();
+        server.fill();
+    }
+
+    @AfterAll
+    static void close() {
+        server.close();
+    }
+
+    @Test
+    void shouldTellTheClusterAsJson() {
+        final JsonNode status = server.run("status", "--json").json();
+
+        assertThat(status.get("cluster").stringValue()).isEqualTo(server.clusterId());
+        assertThat(status.get("nodes").intValue()).isEqualTo(3);
+        assertThat(status.get("chunks").intValue()).isEqualTo(3);
+        assertThat(status.get("healthy").intValue()).isEqualTo(3);
+        assertThat(status.get("eligible").intValue()).isEqualTo(3);
+        assertThat(status.get("zones").intValue()).isEqualTo(1);
+        assertThat(status.get("racks").intValue()).isEqualTo(3);
+        assertThat(status.get("capacityBytes").longValue()).isEqualTo(3 * TIB);
+        assertThat(status.get("capacityAllocated").longValue()).isZero();
+        assertThat(server.run("status").text())
+                .contains("health    ok\n", "chunks    3: 3 healthy, 3 take new data", "0 B of 3 TiB allocated");
+    }
+
+    @Test
+    void shouldShowOnePageOfTheLiveViewWithoutAScreen() {
+        assertThat(server.run("top").text().lines().map(String::strip))
+                .anyMatch(line -> line.startsWith("health    OK"))
+                .contains("chunks    3: 3 take new data, 0 silent, 0 lost, 0 isolated")
+                .anyMatch(line -> line.startsWith("n1"))
+                .anyMatch(line -> line.startsWith("3  n3:10201"));
+        assertThat(server.run("top", "--once", "--json").json().get("worstChunks"))
+                .hasSize(3);
+    }
+
+    @Test
+    void shouldListNodesAndTopology() {
+        final JsonNode nodes = server.run("node", "list", "--json").json();
+        assertThat(values(nodes, "name")).containsExactly("n1", "n2", "n3");
+        assertThat(values(nodes, "dataIp")).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
+        assertThat(values(nodes, "chunks")).containsExactly("1", "1", "1");
+
+        final JsonNode domains = server.run("topology", "show", "--json").json();
+        assertThat(values(domains, "name")).containsExactlyInAnyOrder("z1", "r1", "r2", "r3");
+        assertThat(values(domains, "capacityBytes"))
+                .containsExactlyInAnyOrder(
+                        Long.toString(3 * TIB), Long.toString(TIB), Long.toString(TIB), Long.toString(TIB));
+        assertThat(server.run("topology", "show").text().lines().map(String::strip))
+                .startsWith(
+                        "NAME         NODES  CHUNKS  STATE    CAPACITY  ALLOCATED   FULL",
+                        "zone z1          3       3  HEALTHY     3 TiB        0 B  0.0 %",
+                        "rack r1        1       1  HEALTHY     1 TiB        0 B  0.0 %",
+                        "node n1      1       1  HEALTHY     1 TiB        0 B  0.0 %");
+        assertThat(server.run("topology", "show", "--rack", "r2", "--depth", "chunk", "--json")
+                        .json())
+                .extracting(domain -> domain.get("name").stringValue())
+                .containsExactlyInAnyOrder("z1", "r2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            chunk show n2:10209        | which chunk? On node n2 there is n2:10201
+            chunk show 17              | no chunk 17; 'stowage chunk list' shows all
+            chunk isolate host7:1 on   | no node 'host7'; 'stowage node list' shows all
+            node show n                | no node 'n'; the nearest one is 'n1'; 'stowage node list' shows all
+            pool remove defualt --yes  | no storage pool 'defualt'; the nearest one is 'default'; 'stowage pool list' shows all
+            """)
+    void shouldSayWhoIsThereWhereANameIsWrong(final String command, final String complaint) {
+        assertThat(server.run(command.split(" ", -1)).complaint(ExitCode.FAILED))
+                .isEqualTo("stowage: " + complaint);
+    }
+
+    @Test
+    void shouldRefuseToSpeakToAnotherCluster() {
+        final String other = "00000000-0000-0001-0000-000000000002";
+
+        assertThat(server.run("status", "--cluster", other).complaint(ExitCode.FAILED))
+                .contains(
+                        "refused the session: ",
+                        "this server is of cluster " + server.clusterId() + ", not of " + other
+                                + "; check the address and the configured cluster");
+        assertThat(server.run("status", "--cluster", server.clusterId()).text()).contains(server.clusterId());
+    }
+
+    @Test
+    void shouldKnowOfNoMembersWhereItStandsAlone() {
+        assertThat(server.run("cluster", "members", "--set", "0=10.0.0.9").complaint(ExitCode.FAILED))
+                .startsWith("stowage: the server stands alone and has no members; name the members of a cluster");
+    }
+
+    @Test
+    void shouldSpeakToAServerOverUdp() {
+        final JsonNode chunks = server.run("chunk", "list", "--json", "--connect", server.endpoint())
+                .json();
+
+        assertThat(values(chunks, "health")).containsExactly("HEALTHY", "HEALTHY", "HEALTHY");
+    }
+
+    @Test
+    void shouldNotLookForAnotherLeaderWhereTheServerStandsAlone() {
+        assertThat(server.run("cluster", "transfer-leader").complaint(ExitCode.FAILED))
+                .startsWith("stowage: the server stands alone, so no other member can lead;");
+    }
+
+    @Test
+    void shouldNotRemoveAnythingWithoutBeingTold() {
+        assertThat(server.run("pool", "remove", "1").complaint(ExitCode.USAGE))
+                .isEqualTo("stowage: Remove pool 1? There is nobody to ask; add --yes to do it"
+                        + " (try 'stowage pool remove --help')");
+    }
+}
