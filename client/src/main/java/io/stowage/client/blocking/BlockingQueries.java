@@ -100,7 +100,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return in the order of their ids.
      */
     public List<ChunkRow> chunks() {
-        return chunks(ReplyRows::chunk);
+        return readChunks(ReplyRows::chunk);
     }
 
     /**
@@ -109,7 +109,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return one entry a chunk.
      */
     public List<SilentChunk> silentChunks() {
-        return chunks(row -> row.health() == Health.DISCONNECTED
+        return readChunks(row -> row.health() == Health.DISCONNECTED
                 ? new SilentChunk(
                         (int) row.chunk(),
                         (int) row.node(),
@@ -125,7 +125,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @param <T>    what it makes.
      * @return in the order of their ids.
      */
-    public <T> List<T> chunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
+    public <T> List<T> readChunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {
             final var reply = ask(begin(new ChunksQueryEncoder()).after(after), new ChunksReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
@@ -417,7 +417,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public Map<Integer, Integer> slots() {
         final Map<Integer, Integer> byChunk = new TreeMap<>();
-        chunks(row -> {
+        readChunks(row -> {
             if (row.slots() != ChunksReplyDecoder.RowsDecoder.slotsNullValue()) {
                 byChunk.put((int) row.chunk(), (int) row.slots());
             }

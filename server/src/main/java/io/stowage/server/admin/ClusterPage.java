@@ -130,7 +130,7 @@ final class ClusterPage {
         state.nodes().forEach(row -> nodes.put(row.node(), new Place(row.name(), row.zone(), row.rack(), row.brick())));
         final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
         final Map<List<String>, Sums> all = new LinkedHashMap<>();
-        state.chunks(row -> {
+        state.readChunks(row -> {
             final Place node = nodes.getOrDefault((int) row.node(), Place.UNKNOWN);
             final String pool = pools.getOrDefault((int) row.pool(), "");
             final List<String> labels = scope == Scope.RACK
