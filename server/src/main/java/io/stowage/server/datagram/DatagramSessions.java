@@ -1,18 +1,16 @@
 package io.stowage.server.datagram;
 
-import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChallengeResponseDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
 import io.stowage.codecs.DatagramDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.Reason;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
-import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Engine;
+import io.stowage.server.session.Admission;
+import io.stowage.server.session.Claim;
 import io.stowage.server.session.ConnectFrame;
-import io.stowage.server.session.HandshakeRules;
+import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.Refusal;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.session.SessionEventFrame;
@@ -20,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -28,13 +27,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions behind the door, a row each. Opens them, lets sealed frames through to the server's loop, and seals its answers; everything else is answered in few words,
+ * The sessions behind the door, a row each. Opens those that {@link Admission} lets in, lets sealed frames through to the server's loop, and seals its answers; everything else is answered in few words,
  * or dropped. Knows no socket. Belongs to the thread of the door.
  */
 final class DatagramSessions implements MessageHandler {
-    /** In few words: it also goes to addresses that are not proved yet. */
-    private static final Refusal NOT_LEADING = new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "");
-
     /** Where datagrams leave. */
     @FunctionalInterface
     interface Outlet {
@@ -43,15 +39,15 @@ final class DatagramSessions implements MessageHandler {
     }
 
     private final SessionContext settings;
-    private final long clusterHigh;
-    private final long clusterLow;
+    private final Admission admission;
     private final int maxSessions;
     private final DatagramLink link;
     private final DatagramHost host;
     private final Outlet outlet;
-    private final DatagramGate gate;
+    private final DatagramNonces nonces;
     private final SourceRates strangers;
     private final ConnectFrame connect = new ConnectFrame();
+    private final ProofFrame answer = new ProofFrame();
     private final SessionEventFrame event;
     private final Long2ObjectHashMap<DatagramSession> byId = new Long2ObjectHashMap<>();
     private final Map<SocketAddress, DatagramSession> byAddress = new HashMap<>();
@@ -69,13 +65,12 @@ final class DatagramSessions implements MessageHandler {
             final DatagramHost host,
             final Outlet outlet) {
         this.settings = settings;
-        this.clusterHigh = clusterHigh;
-        this.clusterLow = clusterLow;
+        this.admission = new Admission(new UUID(clusterHigh, clusterLow), settings);
         this.maxSessions = maxSessions;
         this.link = link;
         this.host = host;
         this.outlet = outlet;
-        this.gate = new DatagramGate(settings);
+        this.nonces = new DatagramNonces(settings.random());
         this.strangers = new SourceRates(settings.random().nextInt());
         this.event = new SessionEventFrame(clusterHigh, clusterLow, host.member(), host.maxCommandLength());
     }
@@ -106,58 +101,42 @@ final class DatagramSessions implements MessageHandler {
         if (!connect.wrap(frame, 0, length)) {
             return false;
         }
-        if (!Protocol.isCompatible(connect.protocolVersion())) {
-            // In few words: the address is not proved yet.
-            refuse(from, connect.correlationId(), new Refusal(ResultCode.MALFORMED, Reason.PROTOCOL_VERSION, ""));
+        final Claim claim = connect.claim();
+        final Refusal refusal = admission.onDatagramRequest(claim, host.isServing());
+        if (refusal != null) {
+            tell(from, claim, 0, refusal);
             return true;
         }
-        if (!host.isServing()) {
-            refuse(from, connect.correlationId(), NOT_LEADING);
-            return true;
-        }
-        final UnsafeBuffer challenge = gate.challenge(from, connect.correlationId(), connect.sender(), nowNs);
+        // There is no session yet: the period stands in its place, and comes back with the answer.
+        final long period = DatagramNonces.periodAt(nowNs);
+        final DirectBuffer challenge =
+                ProofFrame.challenge(claim.correlationId(), period, nonces.of(from, claim, period));
         send(from, challenge, challenge.capacity());
         return true;
     }
 
     private boolean onAnsweredChallenge(final InetSocketAddress from, final int length) {
-        if (!gate.wrap(from, frame, length, nowNs)) {
+        if (!answer.wrap(frame, 0, length) || !DatagramNonces.isRecent(answer.sessionId(), nowNs)) {
             return false;
         }
-        Refusal refusal = gate.verdict(from);
-        if (refusal == null) {
-            refusal = HandshakeRules.verdict(
-                    clusterHigh,
-                    clusterLow,
-                    gate.command().clusterHigh(),
-                    gate.command().clusterLow(),
-                    Protocol.VERSION,
-                    gate.command().role(),
-                    gate.sender());
-        }
-        if (refusal == null && !host.isServing()) {
-            refusal = NOT_LEADING;
-        }
-        if (refusal == null && byId.size() >= maxSessions) {
-            refusal = new Refusal(
-                    ResultCode.BUSY,
-                    Reason.TOO_MANY_SESSIONS,
-                    "the server has its limit of " + maxSessions
-                            + " chunks that speak in datagrams; raise limits.chunks");
-        }
+        final Claim claim = answer.claim();
+        final long period = answer.sessionId();
+        final byte[] nonce = nonces.of(from, claim, period);
+        final Refusal refusal = admission.onDatagramProof(
+                from.getAddress().isLoopbackAddress(), nonce, answer, host.isServing(), byId.size(), maxSessions);
         if (refusal != null) {
-            refuse(from, gate.correlationId(), refusal);
+            tell(from, claim, 0, refusal);
             return true;
         }
-        if (!gate.isFirstProof()) {
+        if (!nonces.useOnce(nonce, period)) {
             return false;
         }
         final long id = host.newSessionId();
-        final DatagramSeal seal = new DatagramSeal(true, gate.secret(), gate.nonce(), id, gate.sender());
-        final DatagramSession session = new DatagramSession(id, gate.sender(), seal, from, nowNs);
+        final DatagramSeal seal = new DatagramSeal(true, answer.secret(), nonce, id, claim.sender());
+        final DatagramSession session = new DatagramSession(id, claim.sender(), seal, from, nowNs);
         forget(byAddress.put(from, session));
         byId.put(id, session);
-        tell(from, gate.correlationId(), id, ResultCode.OK, Reason.NONE, "");
+        tell(from, claim, id, null);
         return true;
     }
 
@@ -209,34 +188,24 @@ final class DatagramSessions implements MessageHandler {
         }
     }
 
-    private void send(final DatagramSession session, final DirectBuffer answer, final int offset, final int length) {
+    private void send(final DatagramSession session, final DirectBuffer reply, final int offset, final int length) {
         if (length > out.length - DatagramSeal.FRAME_OFFSET) {
             link.countDropped();
             return;
         }
-        answer.getBytes(offset, out, DatagramSeal.FRAME_OFFSET, length);
+        reply.getBytes(offset, out, DatagramSeal.FRAME_OFFSET, length);
         session.seal.seal(out, DatagramSeal.FRAME_OFFSET + length);
         outlet.send(out, DatagramSeal.FRAME_OFFSET + length, session.address);
     }
 
-    private void send(final InetSocketAddress to, final DirectBuffer answer, final int length) {
-        answer.getBytes(0, out, 0, length);
+    private void send(final InetSocketAddress to, final DirectBuffer reply, final int length) {
+        reply.getBytes(0, out, 0, length);
         outlet.send(out, length, to);
     }
 
-    private void refuse(final InetSocketAddress to, final long correlationId, final Refusal refusal) {
-        tell(to, correlationId, 0, refusal.result(), refusal.reason(), refusal.detail());
-    }
-
     private void tell(
-            final InetSocketAddress to,
-            final long correlationId,
-            final long sessionId,
-            final ResultCode result,
-            final Reason reason,
-            final String detail) {
-        final DirectBuffer told =
-                event.encode(correlationId, sessionId, host.position(), result, reason, BooleanType.FALSE, detail);
+            final InetSocketAddress to, final Claim claim, final long sessionId, final @Nullable Refusal refusal) {
+        final DirectBuffer told = event.verdict(claim.correlationId(), sessionId, host.position(), refusal);
         send(to, told, event.length());
     }
 

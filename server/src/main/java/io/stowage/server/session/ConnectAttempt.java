@@ -1,28 +1,14 @@
 package io.stowage.server.session;
 
-import io.stowage.codecs.Role;
-
 /**
  * What a client asked for in its connect request.
  *
  * @param aeronSessionId   of the image that it came on.
- * @param correlationId    to be returned.
- * @param role             that it claims.
- * @param sender           id of the extent manager or chunk, 0 for the others.
- * @param incarnation      of the sender.
  * @param channel          to be answered on.
  * @param responseStreamId to be answered on.
  * @param source           address that it came from; empty for shared memory.
  */
-record ConnectAttempt(
-        int aeronSessionId,
-        long correlationId,
-        Role role,
-        int sender,
-        long incarnation,
-        ResponseChannel channel,
-        int responseStreamId,
-        String source) {
+record ConnectAttempt(int aeronSessionId, Claim claim, ResponseChannel channel, int responseStreamId, String source) {
     /** Whether it comes from this machine and is answered there. */
     boolean isLocal() {
         return channel.loopback() && (source.isEmpty() || ResponseChannel.isLoopback(source));

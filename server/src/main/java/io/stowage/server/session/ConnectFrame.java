@@ -1,9 +1,7 @@
 package io.stowage.server.session;
 
-import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FirstBlock;
 import org.agrona.DirectBuffer;
 
@@ -40,39 +38,9 @@ public final class ConnectFrame {
         return true;
     }
 
-    /** High half of the cluster UUID: that of the cluster that is wanted; 0 with the low half where the client asks for it. */
-    public long clusterHigh() {
-        return command().clusterHigh();
-    }
-
-    /** Low half of the cluster UUID. */
-    public long clusterLow() {
-        return command().clusterLow();
-    }
-
-    /** To be returned with the answer. */
-    public long correlationId() {
-        return command().correlationId();
-    }
-
-    /** Of the sender. */
-    public long incarnation() {
-        return command().incarnation();
-    }
-
-    /** In whose name the client speaks: id of the extent manager or chunk; 0 for the others. */
-    public int sender() {
-        return (int) command().sender();
-    }
-
-    /** The role that is claimed: role; NULL_VAL or SBE_UNKNOWN where there is no such role. */
-    public Role role() {
-        return command().role();
-    }
-
-    /** Of the client: major &lt;&lt; 16 | minor &lt;&lt; 8 | patch. */
-    public int protocolVersion() {
-        return (int) connect.protocolVersion();
+    /** What the client says of itself. */
+    public Claim claim() {
+        return Claim.of((int) connect.protocolVersion(), connect.header());
     }
 
     /** Stream on which the client wants to be answered. */
@@ -87,9 +55,5 @@ public final class ConnectFrame {
      */
     public String responseChannel() {
         return connect.responseChannel();
-    }
-
-    private CommandHeaderDecoder command() {
-        return connect.header();
     }
 }

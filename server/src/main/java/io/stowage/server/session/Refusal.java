@@ -8,4 +8,8 @@ import io.stowage.codecs.ResultCode;
  *
  * @param detail one line for people: what is wrong and what to do.
  */
-public record Refusal(ResultCode result, Reason reason, String detail) {}
+public record Refusal(ResultCode result, Reason reason, String detail) {
+    Refusal withoutWords() {
+        return new Refusal(result, reason, "");
+    }
+}

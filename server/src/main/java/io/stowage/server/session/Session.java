@@ -47,12 +47,12 @@ public final class Session implements Speaker {
 
     @Override
     public Role role() {
-        return attempt.role();
+        return attempt.claim().role();
     }
 
     @Override
     public int sender() {
-        return attempt.sender();
+        return attempt.claim().sender();
     }
 
     /** Where it stands. */

@@ -7,23 +7,22 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.SessionKeepAliveDecoder;
 import io.stowage.codecs.wire.FirstBlock;
-import io.stowage.codecs.wire.SessionProof;
+import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the messages by which clients open, keep and close sessions. Belongs to the server's thread. */
 public final class SessionAdapter {
     /** Blocks that every version has: clients may be older than this server. */
-    private static final int LEAST_ANSWER_LENGTH = FirstBlock.length(ChallengeResponseDecoder.class);
-
     private static final int LEAST_KEEP_ALIVE_LENGTH = FirstBlock.length(SessionKeepAliveDecoder.class);
+
     private static final int LEAST_CLOSE_LENGTH = FirstBlock.length(SessionCloseDecoder.class);
 
     private final SessionGate gate;
     private final SessionSupervisor supervisor;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConnectFrame connect = new ConnectFrame();
-    private final ChallengeResponseDecoder response = new ChallengeResponseDecoder();
+    private final ProofFrame answer = new ProofFrame();
     private final SessionKeepAliveDecoder keepAlive = new SessionKeepAliveDecoder();
     private final SessionCloseDecoder close = new SessionCloseDecoder();
 
@@ -34,7 +33,8 @@ public final class SessionAdapter {
             final SessionContext settings,
             final SessionTable table,
             final SessionSupervisor supervisor) {
-        this.gate = new SessionGate(clusterHigh, clusterLow, settings, table, supervisor);
+        final Admission admission = new Admission(new UUID(clusterHigh, clusterLow), settings);
+        this.gate = new SessionGate(admission, settings, table, supervisor);
         this.supervisor = supervisor;
     }
 
@@ -67,7 +67,7 @@ public final class SessionAdapter {
         }
         return switch (header.templateId()) {
             case ConnectRequestDecoder.TEMPLATE_ID -> onConnect(origin, image, buffer, offset, length, nowNs);
-            case ChallengeResponseDecoder.TEMPLATE_ID -> onResponse(session, buffer, offset, nowNs);
+            case ChallengeResponseDecoder.TEMPLATE_ID -> onResponse(session, buffer, offset, length, nowNs);
             case SessionKeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(session, buffer, offset, nowNs);
             case SessionCloseDecoder.TEMPLATE_ID -> onClose(session, buffer, offset, nowNs);
             default -> false;
@@ -89,30 +89,20 @@ public final class SessionAdapter {
             return false;
         }
         final ConnectAttempt attempt = new ConnectAttempt(
-                image.sessionId(),
-                connect.correlationId(),
-                connect.role(),
-                connect.sender(),
-                connect.incarnation(),
-                channel,
-                connect.responseStreamId(),
-                Origin.hostOf(image));
-        return gate.onConnect(
-                origin, attempt, connect.clusterHigh(), connect.clusterLow(), connect.protocolVersion(), nowNs);
+                image.sessionId(), connect.claim(), channel, connect.responseStreamId(), Origin.hostOf(image));
+        return gate.onConnect(origin, attempt, nowNs);
     }
 
     private boolean onResponse(
-            final @Nullable Session session, final DirectBuffer buffer, final int offset, final long nowNs) {
-        if (session == null || header.blockLength() < LEAST_ANSWER_LENGTH) {
+            final @Nullable Session session,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final long nowNs) {
+        if (session == null || !answer.wrap(buffer, offset, length) || answer.sessionId() != session.id()) {
             return false;
         }
-        response.wrapAndApplyHeader(buffer, offset, header);
-        if (response.sessionId() != session.id()) {
-            return false;
-        }
-        final byte[] proof = new byte[SessionProof.LENGTH];
-        response.getProof(proof, 0, proof.length);
-        gate.onProof(session, proof, nowNs);
+        gate.onProof(session, answer, nowNs);
         return true;
     }
 

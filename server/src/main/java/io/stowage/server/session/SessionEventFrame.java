@@ -8,6 +8,7 @@ import io.stowage.codecs.SessionEventEncoder;
 import io.stowage.codecs.wire.Protocol;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** What a host tells a client about its session: open, refused or closed. One frame, used again and again. */
 public final class SessionEventFrame {
@@ -30,6 +31,21 @@ public final class SessionEventFrame {
         this.clusterLow = clusterLow;
         this.leaderMember = leaderMember;
         this.maxCommandLength = maxCommandLength;
+    }
+
+    /** Fills the frame as {@link #encode} does, with the end of a handshake: refused, or open where the refusal is null. */
+    public DirectBuffer verdict(
+            final long correlationId, final long sessionId, final long position, final @Nullable Refusal why) {
+        return why == null
+                ? encode(correlationId, sessionId, position, ResultCode.OK, Reason.NONE, BooleanType.FALSE, "")
+                : encode(
+                        correlationId,
+                        sessionId,
+                        position,
+                        why.result(),
+                        why.reason(),
+                        BooleanType.FALSE,
+                        why.detail());
     }
 
     /**

@@ -1,21 +1,15 @@
 package io.stowage.server.session;
 
 import io.stowage.codecs.BooleanType;
-import io.stowage.codecs.ChallengeEncoder;
-import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes what the server itself tells a session: challenge, open, refused, closed. */
 public final class SessionEvents {
     private static final int STANDALONE = -1;
 
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(512);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final ChallengeEncoder challenge = new ChallengeEncoder();
     private final SessionEventFrame frame;
     private final LongSupplier position;
 
@@ -31,12 +25,9 @@ public final class SessionEvents {
     }
 
     SendOutcome challenge(final Session session) {
-        challenge
-                .wrapAndApplyHeader(buffer, 0, header)
-                .correlationId(session.attempt().correlationId())
-                .sessionId(session.id());
-        challenge.putNonce(session.nonce(), 0, session.nonce().length);
-        return session.replies().send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + challenge.encodedLength());
+        final DirectBuffer challenge =
+                ProofFrame.challenge(session.attempt().claim().correlationId(), session.id(), session.nonce());
+        return session.replies().send(challenge, 0, challenge.capacity());
     }
 
     SendOutcome opened(final Session session) {
@@ -62,7 +53,13 @@ public final class SessionEvents {
             final BooleanType closed,
             final String detail) {
         final DirectBuffer encoded = frame.encode(
-                session.attempt().correlationId(), session.id(), position.getAsLong(), result, reason, closed, detail);
+                session.attempt().claim().correlationId(),
+                session.id(),
+                position.getAsLong(),
+                result,
+                reason,
+                closed,
+                detail);
         return session.replies().send(encoded, 0, frame.length());
     }
 }

@@ -227,7 +227,7 @@ public final class SessionSupervisor {
 
     private void open(final Session session, final long nowNs) {
         final ConnectAttempt attempt = session.attempt();
-        final int termLength = attempt.role() == Role.CHUNK
+        final int termLength = session.role() == Role.CHUNK
                 ? settings.chunkResponseTermBufferLength()
                 : settings.responseTermBufferLength();
         try {

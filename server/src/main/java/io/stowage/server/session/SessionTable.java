@@ -8,7 +8,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** All sessions that are not closed. Belongs to the server's thread; reading it does not allocate. */
-public final class SessionTable {
+public final class SessionTable implements Admission.OpenSessions {
     private final Long2ObjectHashMap<Session> byId = new Long2ObjectHashMap<>();
     private final List<Session> all = new ArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
@@ -32,7 +32,7 @@ public final class SessionTable {
         return all.get(index);
     }
 
-    /** How many sessions are open. */
+    @Override
     public int openCount() {
         int count = 0;
         for (int i = 0; i < all.size(); i++) {
@@ -43,8 +43,8 @@ public final class SessionTable {
         return count;
     }
 
-    /** How many sessions of a role are open. */
-    int openCount(final Role role) {
+    @Override
+    public int openCount(final Role role) {
         int count = 0;
         for (int i = 0; i < all.size(); i++) {
             count += all.get(i).isOpen() && all.get(i).role() == role ? 1 : 0;

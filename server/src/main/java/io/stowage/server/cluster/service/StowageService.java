@@ -118,7 +118,8 @@ public final class StowageService implements ClusteredService {
             final ClusterReplies begun = new ClusterReplies(
                     started, sessions, ctx.sessions(), door == null ? null : door.link(), host.errorHandler());
             replies = begun;
-            handshake = new ClusterHandshake(ctx.clusterId(), ctx.memberId(), ctx.maxCommandBytes(), begun);
+            handshake =
+                    new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), ctx.maxCommandBytes(), begun);
             counters = new MemberCounters(started.aeron(), host.status());
             chunkFeed = door == null
                     ? null

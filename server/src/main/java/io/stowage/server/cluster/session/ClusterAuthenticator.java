@@ -2,15 +2,11 @@ package io.stowage.server.cluster.session;
 
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
-import io.stowage.codecs.ChallengeEncoder;
-import io.stowage.codecs.ChallengeResponseDecoder;
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.Role;
-import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.codecs.wire.SessionProof;
+import io.stowage.server.session.Admission;
+import io.stowage.server.session.Claim;
 import io.stowage.server.session.ConnectFrame;
-import io.stowage.server.session.Secrets;
+import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +15,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Judges the credentials of who wants a session, and nothing else: whatever else is wrong with a connect request is told by the
+ * Has {@link Admission} judge the credentials of who wants a session, and nothing else: whatever else is wrong with a connect request is told by the
  * service, which can say what it is. Runs on the consensus module's thread. Only the leader decides on sessions; on who wants to copy
  * the log, each member that is asked. Those who want to copy have no session yet and share one number: of two who ask at the same moment
  * one is rejected, and tries again.
@@ -32,36 +28,31 @@ public final class ClusterAuthenticator implements Authenticator {
     /** Handshakes besides those of sessions, of which Aeron Cluster lets so many begin as may be open: of who wants to copy the log. */
     private static final int HANDSHAKES_OF_OTHERS = 1_024;
 
-    /** Block of an answer up to the last field that every version has: clients may be older than this member. */
-    private static final int LEAST_ANSWER_LENGTH = FirstBlock.length(ChallengeResponseDecoder.class);
-
     /** Each costs the check of a proof, or of some. */
     private static final int MOST_ANSWERS = 4;
 
     private final UUID clusterId;
     private final long rulesHash;
     private final SessionContext settings;
+    private final Admission admission;
     private final boolean isLocal;
     private final BooleanSupplier isStarted;
     private final long timeoutMs;
     private final int maxHandshakes;
     private final Long2ObjectHashMap<Handshake> handshakes = new Long2ObjectHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
+    private final ProofFrame answer = new ProofFrame();
 
     /** What is known of a client that has no session yet. */
     private static final class Handshake {
-        private final Role role;
-        private final int sender;
-        private final long correlationId;
+        private final Claim claim;
         private final long deadlineMs;
         private final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
         private boolean isAnswered;
         private boolean isProved;
 
-        private Handshake(final Role role, final int sender, final long correlationId, final long deadlineMs) {
-            this.role = role;
-            this.sender = sender;
-            this.correlationId = correlationId;
+        private Handshake(final Claim claim, final long deadlineMs) {
+            this.claim = claim;
             this.deadlineMs = deadlineMs;
         }
     }
@@ -77,6 +68,7 @@ public final class ClusterAuthenticator implements Authenticator {
         this.clusterId = clusterId;
         this.rulesHash = rulesHash;
         this.settings = settings;
+        this.admission = new Admission(clusterId, settings);
         this.isLocal = isLocal;
         this.maxHandshakes = settings.maxSessions() + HANDSHAKES_OF_OTHERS;
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(settings.handshakeTimeoutNs());
@@ -96,29 +88,27 @@ public final class ClusterAuthenticator implements Authenticator {
         handshakes.remove(sessionId);
         if (handshakes.size() < maxHandshakes
                 && connect.wrap(new UnsafeBuffer(encodedCredentials), 0, encodedCredentials.length)) {
-            handshakes.put(
-                    sessionId,
-                    new Handshake(connect.role(), connect.sender(), connect.correlationId(), nowMs + timeoutMs));
+            handshakes.put(sessionId, new Handshake(connect.claim(), nowMs + timeoutMs));
         }
     }
 
     @Override
     public void onConnectedSession(final SessionProxy sessionProxy, final long nowMs) {
         final Handshake handshake = handshakes.get(sessionProxy.sessionId());
-        if (handshake == null || !isRole(handshake.role)) {
+        if (handshake == null) {
             reject(sessionProxy);
-        } else if (secrets().isEmpty()) {
-            if (isLocal) {
-                authenticate(sessionProxy, handshake);
-            } else {
-                reject(sessionProxy);
+            return;
+        }
+        switch (admission.onCredentials(handshake.claim, isLocal)) {
+            case ACCEPT -> authenticate(sessionProxy, handshake);
+            case REJECT -> reject(sessionProxy);
+            case CHALLENGE -> {
+                settings.random().nextBytes(handshake.nonce);
+                final UnsafeBuffer challenge = ProofFrame.challenge(
+                        handshake.claim.correlationId(), sessionProxy.sessionId(), handshake.nonce);
+                // Where it cannot be sent now, this is called again.
+                sessionProxy.challenge(challenge.byteArray());
             }
-        } else if (secrets().accepted(handshake.role, handshake.sender).isEmpty()) {
-            reject(sessionProxy);
-        } else {
-            settings.random().nextBytes(handshake.nonce);
-            // Where it cannot be sent now, this is called again.
-            sessionProxy.challenge(challenge(sessionProxy.sessionId(), handshake));
         }
     }
 
@@ -147,8 +137,8 @@ public final class ClusterAuthenticator implements Authenticator {
                 clusterId.getLeastSignificantBits(),
                 settings.random().nextLong(),
                 rulesHash,
-                handshake.role,
-                handshake.sender,
+                handshake.claim.role(),
+                handshake.claim.sender(),
                 isStarted.getAsBoolean());
         if (sessionProxy.authenticate(principal.encode())) {
             handshakes.remove(sessionProxy.sessionId());
@@ -163,49 +153,14 @@ public final class ClusterAuthenticator implements Authenticator {
     /** Answers may follow one another, each by another secret of the client; one that is right is enough. */
     private boolean isProof(final long sessionId, final Handshake handshake, final byte[] answers) {
         final UnsafeBuffer buffer = new UnsafeBuffer(answers);
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
         int offset = 0;
-        for (int i = 0; i < MOST_ANSWERS; i++) {
-            if (answers.length - offset < MessageHeaderDecoder.ENCODED_LENGTH + LEAST_ANSWER_LENGTH) {
-                return false;
-            }
-            header.wrap(buffer, offset);
-            final int end = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-            if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
-                    || header.templateId() != ChallengeResponseDecoder.TEMPLATE_ID
-                    || header.blockLength() < LEAST_ANSWER_LENGTH
-                    || end > answers.length) {
-                return false;
-            }
-            final ChallengeResponseDecoder response =
-                    new ChallengeResponseDecoder().wrapAndApplyHeader(buffer, offset, header);
-            final byte[] proof = new byte[SessionProof.LENGTH];
-            response.getProof(proof, 0, proof.length);
-            if (response.sessionId() == sessionId
-                    && secrets().provedBy(handshake.role, handshake.sender, sessionId, handshake.nonce, proof)
-                            != null) {
+        for (int i = 0; i < MOST_ANSWERS && answer.wrap(buffer, offset, answers.length - offset); i++) {
+            if (answer.sessionId() == sessionId
+                    && admission.onCredentialsProof(handshake.claim, handshake.nonce, answer)) {
                 return true;
             }
-            offset = end;
+            offset += answer.length();
         }
         return false;
-    }
-
-    private static byte[] challenge(final long sessionId, final Handshake handshake) {
-        final byte[] frame = new byte[MessageHeaderEncoder.ENCODED_LENGTH + ChallengeEncoder.BLOCK_LENGTH];
-        new ChallengeEncoder()
-                .wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderEncoder())
-                .correlationId(handshake.correlationId)
-                .sessionId(sessionId)
-                .putNonce(handshake.nonce, 0, handshake.nonce.length);
-        return frame;
-    }
-
-    private static boolean isRole(final Role role) {
-        return role != Role.NULL_VAL && role != Role.SBE_UNKNOWN;
-    }
-
-    private Secrets secrets() {
-        return settings.secrets();
     }
 }

@@ -1,13 +1,12 @@
 package io.stowage.server.session;
 
-import io.stowage.codecs.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who finds room. Of the handshakes, this machine has places that strangers cannot take, one address gets only some, and one that hangs gives way. Belongs to the server's
+ * Which handshakes may be under way at a standalone server. This machine has places that strangers cannot take, one address gets only some, and one that hangs gives way. Belongs to the server's
  * thread.
  */
-final class Places {
+final class HandshakePlaces {
     /** Handshakes under way at the same time, from this machine and again from all others; more are dropped, and their clients try again. */
     static final int MAX_HANDSHAKES = 1_024;
 
@@ -20,19 +19,12 @@ final class Places {
     /** An honest handshake takes some round trips. */
     private static final long HANGING_NS = 500_000_000;
 
-    private final SessionContext settings;
     private final SessionTable table;
     private final SessionSupervisor supervisor;
 
-    Places(final SessionContext settings, final SessionTable table, final SessionSupervisor supervisor) {
-        this.settings = settings;
+    HandshakePlaces(final SessionTable table, final SessionSupervisor supervisor) {
         this.table = table;
         this.supervisor = supervisor;
-    }
-
-    /** Whether a role may have one more open session. */
-    boolean mayOpen(final Role role) {
-        return SessionShares.hasRoom(role, settings.maxSessions(), table.openCount(), table::openCount);
     }
 
     /** Whether a handshake may begin, if need be in place of one that hangs. */
