@@ -1,13 +1,15 @@
 package io.stowage.server.session;
 
+import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
+import io.aeron.exceptions.RegistrationException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way back to one client: its publication, and the frames that it has not taken yet. What precedes each frame on the wire, if
+ * The way back to one client: its publication, which is opened without waiting, and the frames that it has not taken yet. What precedes each frame on the wire, if
  * anything does, is the host's. Belongs to the thread that answers.
  */
 public final class ReplyChannel {
@@ -16,6 +18,7 @@ public final class ReplyChannel {
     private final DirectBuffer prefix;
     private final ReplyQueue queue;
     private @Nullable ExclusivePublication publication;
+    private long registrationId = Aeron.NULL_VALUE;
     private boolean queueUsed;
 
     /**
@@ -38,18 +41,30 @@ public final class ReplyChannel {
         this.prefix = prefix;
     }
 
-    /** The publication: null until there is one. */
-    public @Nullable ExclusivePublication publication() {
-        return publication;
+    /** Asks the media driver for the publication; {@link #pollOpening} takes it. */
+    public void open(final Aeron aeron, final String channel, final int streamId) {
+        registrationId = aeron.asyncAddExclusivePublication(channel, streamId);
     }
 
-    /**
-     * Connects it.
-     *
-     * @param value publication, which stays the caller's to close.
-     */
-    public void publication(final ExclusivePublication value) {
-        publication = value;
+    /** Whether the publication was asked for, and the driver has not answered. */
+    public boolean isOpening() {
+        return registrationId != Aeron.NULL_VALUE && publication == null;
+    }
+
+    /** Takes the publication if the driver has it ready; false where the driver has refused it. Only while {@link #isOpening}. */
+    public boolean pollOpening(final Aeron aeron) {
+        try {
+            publication = aeron.getExclusivePublication(registrationId);
+            return true;
+        } catch (final RegistrationException refusedByDriver) {
+            registrationId = Aeron.NULL_VALUE;
+            return false;
+        }
+    }
+
+    /** Whether the client listens. */
+    boolean isConnected() {
+        return publication != null && publication.isConnected();
     }
 
     /** Whether frames wait: whether {@link #sendQueued} has something to do. */
@@ -99,10 +114,24 @@ public final class ReplyChannel {
         queueUsed = false;
     }
 
-    /** Drops what waits and gives its memory back: nobody will take it. */
-    public void close() {
+    /**
+     * Drops what waits, and gives memory and publication back.
+     *
+     * @param isRevoked whether what was sent and is not read yet goes too.
+     */
+    public void close(final Aeron aeron, final boolean isRevoked) {
         queue.clear();
         queue.release();
+        if (aeron.isClosed()) {
+            return;
+        }
+        if (isOpening()) {
+            aeron.asyncRemovePublication(registrationId);
+        } else if (publication != null && isRevoked) {
+            publication.revoke();
+        } else if (publication != null) {
+            publication.close();
+        }
     }
 
     private SendOutcome offer(final DirectBuffer buffer, final int offset, final int length) {

@@ -1,7 +1,5 @@
 package io.stowage.server.session;
 
-import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SessionProof;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +15,11 @@ public final class Session implements Speaker {
     private @Nullable EndReason endReason;
     private @Nullable Refusal refusal;
 
-    /** Of its response publication at the driver; none while it waits for its turn. */
-    private long registrationId = Aeron.NULL_VALUE;
-
     private byte[] nonce = new byte[0];
 
     private long lastHeardNs;
     private long deadlineNs;
+    private boolean isAsked;
     private long askedNs;
     private boolean attended;
 
@@ -106,24 +102,12 @@ public final class Session implements Speaker {
 
     /** Whether the client was asked for its next step long enough ago; false where the server has not come to it yet. */
     boolean isWaitingFor(final long timeNs, final long nowNs) {
-        return registrationId != Aeron.NULL_VALUE && nowNs - askedNs > timeNs;
+        return isAsked && nowNs - askedNs > timeNs;
     }
 
     void asked(final long nowNs) {
+        isAsked = true;
         askedNs = nowNs;
-    }
-
-    long registrationId() {
-        return registrationId;
-    }
-
-    void registrationId(final long value) {
-        registrationId = value;
-    }
-
-    @Nullable
-    ExclusivePublication publication() {
-        return replies.publication();
     }
 
     /** The way back to the client. */

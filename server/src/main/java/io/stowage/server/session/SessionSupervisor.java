@@ -1,8 +1,6 @@
 package io.stowage.server.session;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
-import io.aeron.exceptions.RegistrationException;
 import io.stowage.codecs.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -233,8 +231,7 @@ public final class SessionSupervisor {
         try {
             final String channel = attempt.channel().withTermLength(termLength);
             final boolean isUnproved = attempt.isAnsweredElsewhere();
-            session.registrationId(aeron.asyncAddExclusivePublication(
-                    isUnproved ? channel + NO_LINGER : channel, attempt.responseStreamId()));
+            session.replies().open(aeron, isUnproved ? channel + NO_LINGER : channel, attempt.responseStreamId());
             openingCount++;
             session.asked(nowNs);
             session.deadlineNs(nowNs
@@ -258,22 +255,16 @@ public final class SessionSupervisor {
     }
 
     private int advanceConnecting(final Session session, final long nowNs) {
-        if (session.publication() == null) {
-            try {
-                final ExclusivePublication added = aeron.getExclusivePublication(session.registrationId());
-                if (added != null) {
-                    openingCount--;
-                    session.replies().publication(added);
-                }
-            } catch (final RegistrationException refusedByDriver) {
-                openingCount--;
-                session.registrationId(Aeron.NULL_VALUE);
+        final ReplyChannel replies = session.replies();
+        if (replies.isOpening()) {
+            final boolean isRefused = !replies.pollOpening(aeron);
+            openingCount -= replies.isOpening() ? 0 : 1;
+            if (isRefused) {
                 close(session, EndReason.RESPONSE_LOST);
                 return 1;
             }
         }
-        final ExclusivePublication publication = session.publication();
-        if (publication != null && publication.isConnected()) {
+        if (replies.isConnected()) {
             final Refusal refusal = session.refusal();
             if (refusal != null) {
                 refuse(session, refusal, nowNs);
@@ -316,8 +307,7 @@ public final class SessionSupervisor {
         if (nowNs - session.lastHeardNs() > settings.sessionTimeoutNs()) {
             return EndReason.TIMED_OUT;
         }
-        final ExclusivePublication publication = session.publication();
-        return publication != null && publication.isConnected() ? null : EndReason.RESPONSE_LOST;
+        return session.replies().isConnected() ? null : EndReason.RESPONSE_LOST;
     }
 
     private void settle(final Session session, final SendOutcome outcome) {
@@ -342,19 +332,9 @@ public final class SessionSupervisor {
             leave(session, why, before == SessionState.OPEN);
         }
         table.remove(session);
-        session.replies().close();
-        final ExclusivePublication publication = session.publication();
-        if (publication == null) {
-            if (session.registrationId() != Aeron.NULL_VALUE) {
-                openingCount--;
-                aeron.asyncRemovePublication(session.registrationId());
-            }
-        } else if (why == EndReason.TOO_SLOW) {
-            // What it has not read yet must not keep the buffers: it has to connect again anyway.
-            publication.revoke();
-        } else {
-            publication.close();
-        }
+        openingCount -= session.replies().isOpening() ? 1 : 0;
+        // What a slow client has not read yet must not keep the buffers: it has to connect again anyway.
+        session.replies().close(aeron, why == EndReason.TOO_SLOW);
     }
 
     private void leave(final Session session, final EndReason why, final boolean wasOpen) {

@@ -1,9 +1,7 @@
 package io.stowage.server.cluster.session;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.aeron.cluster.service.Cluster;
-import io.aeron.exceptions.RegistrationException;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderDecoder;
@@ -132,7 +130,7 @@ public final class ClusterReplies implements ReplySink {
             final ClusterSession session = attended.get(i);
             workCount += advance(session);
             final ReplyChannel replies = session.replies();
-            if (replies == null || session.mustEnd() || (!session.awaitsPublication() && !replies.hasQueued())) {
+            if (replies == null || session.mustEnd() || (!replies.isOpening() && !replies.hasQueued())) {
                 session.attended(false);
                 final ClusterSession last = attended.removeLast();
                 if (i < attended.size()) {
@@ -274,19 +272,11 @@ public final class ClusterReplies implements ReplySink {
         if (replies == null || session.mustEnd()) {
             return 0;
         }
-        if (session.awaitsPublication()) {
-            try {
-                final ExclusivePublication added = aeron.getExclusivePublication(session.registrationId());
-                if (added == null) {
-                    return 0;
-                }
-                replies.publication(added);
-            } catch (final RegistrationException refusedByDriver) {
-                endLater(session);
-                return 1;
-            }
+        if (replies.isOpening() && !replies.pollOpening(aeron)) {
+            endLater(session);
+            return 1;
         }
-        if (!replies.hasQueued()) {
+        if (replies.isOpening() || !replies.hasQueued()) {
             return 0;
         }
         return switch (replies.sendQueued()) {
@@ -301,7 +291,7 @@ public final class ClusterReplies implements ReplySink {
 
     private void connect(final ClusterSession session) {
         final ResponseChannel channel = session.channel();
-        session.answered(memory, leadershipTermId);
+        final ReplyChannel replies = session.answered(memory, leadershipTermId);
         if (channel == null) {
             endLater(session);
             return;
@@ -310,8 +300,8 @@ public final class ClusterReplies implements ReplySink {
                 ? settings.chunkResponseTermBufferLength()
                 : settings.responseTermBufferLength();
         try {
-            session.registrationId(aeron.asyncAddExclusivePublication(
-                    channel.withTermLength(termLength), session.client().responseStreamId()));
+            replies.open(
+                    aeron, channel.withTermLength(termLength), session.client().responseStreamId());
             attendTo(session);
         } catch (final RuntimeException noRoomForTheCommand) {
             errorHandler.onError(noRoomForTheCommand);
@@ -322,15 +312,7 @@ public final class ClusterReplies implements ReplySink {
     private void disconnect(final ClusterSession session) {
         final ReplyChannel replies = session.replies();
         if (replies != null) {
-            replies.close();
-        }
-        if (replies != null && !aeron.isClosed()) {
-            final ExclusivePublication publication = replies.publication();
-            if (publication != null) {
-                publication.close();
-            } else if (session.awaitsPublication()) {
-                aeron.asyncRemovePublication(session.registrationId());
-            }
+            replies.close(aeron, false);
         }
         session.unanswered();
     }

@@ -27,8 +27,6 @@ public final class ClusterSession implements Speaker {
         REFUSED
     }
 
-    private static final int NOT_ASKED_FOR = -1;
-
     private final ClientSession client;
     private final Principal principal;
     private final UnsafeBuffer egressHeader = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH]);
@@ -38,7 +36,6 @@ public final class ClusterSession implements Speaker {
     private State state = State.NEW;
     private long refusedAtMs;
     private @Nullable ReplyChannel replies;
-    private long registrationId = NOT_ASKED_FOR;
     private boolean attended;
     private boolean mustEnd;
 
@@ -121,25 +118,12 @@ public final class ClusterSession implements Speaker {
     /** Answers it no longer. */
     void unanswered() {
         replies = null;
-        registrationId = NOT_ASKED_FOR;
         attended = false;
         mustEnd = false;
     }
 
     void timestampMs(final long value) {
         headerEncoder.timestamp(value);
-    }
-
-    long registrationId() {
-        return registrationId;
-    }
-
-    void registrationId(final long value) {
-        registrationId = value;
-    }
-
-    boolean awaitsPublication() {
-        return registrationId != NOT_ASKED_FOR && replies != null && replies.publication() == null;
     }
 
     /** Whether every turn looks at it: its publication is awaited, or frames wait. */
