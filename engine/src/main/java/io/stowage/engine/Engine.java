@@ -9,12 +9,18 @@ import io.stowage.engine.explain.Explainer;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.placement.PlacementTrace;
 import io.stowage.engine.query.QueryDispatcher;
+import io.stowage.engine.state.HostText;
+import io.stowage.engine.state.Names;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.engine.table.RowTable;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The deterministic state machine: the same log gives the same bytes, on any host, forever.
@@ -390,6 +396,45 @@ public final class Engine implements AutoCloseable {
      */
     public void verify() {
         commands.verify();
+    }
+
+    /** Whether a node that the filter means is in maintenance. Looks at all nodes, and allocates. */
+    public boolean isInMaintenance(final NodeFilter filter) {
+        final NodeTable nodes = tables.nodes;
+        final UnsafeBuffer name = new UnsafeBuffer(new byte[Names.LENGTH]);
+        for (int row = 0; row < nodes.highWater(); row++) {
+            if (nodes.isUsed(row) && nodes.inMaintenance(row)) {
+                nodes.copyName(row, name, 0);
+                if (filter.matches(nodes.id(row), text(name), nodes.ipHigh(row), nodes.ipLow(row))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Generation of the member list in force; 0: there is none. */
+    public long memberListGeneration() {
+        return tables.members.generation();
+    }
+
+    /** The member list in force: the host of each member, empty where its own name leads to it. Allocates. */
+    public SortedMap<Integer, String> memberHosts() {
+        final SortedMap<Integer, String> hosts = new TreeMap<>();
+        final UnsafeBuffer host = new UnsafeBuffer(new byte[HostText.LENGTH]);
+        for (int row = 0; row < tables.members.count(); row++) {
+            tables.members.copyHost(row, host, 0);
+            hosts.put(tables.members.member(row), text(host));
+        }
+        return hosts;
+    }
+
+    private static String text(final UnsafeBuffer paddedWithZeros) {
+        int length = 0;
+        while (length < paddedWithZeros.capacity() && paddedWithZeros.getByte(length) != 0) {
+            length++;
+        }
+        return paddedWithZeros.getStringWithoutLengthUtf8(0, length);
     }
 
     @Override

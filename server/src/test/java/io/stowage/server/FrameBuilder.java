@@ -13,6 +13,7 @@ import io.stowage.codecs.MemberListQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.RegisterNodeEncoder;
+import io.stowage.codecs.RemoveNodeEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionCloseEncoder;
 import io.stowage.codecs.SessionKeepAliveEncoder;
@@ -95,6 +96,14 @@ public final class FrameBuilder {
         final MaintenanceEncoder message = new MaintenanceEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         message.node(node).until(0).on(on ? BooleanType.TRUE : BooleanType.FALSE);
+        return frame(buffer, message.encodedLength());
+    }
+
+    public UnsafeBuffer removeNode(final int node) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final RemoveNodeEncoder message = new RemoveNodeEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.node(node);
         return frame(buffer, message.encodedLength());
     }
 

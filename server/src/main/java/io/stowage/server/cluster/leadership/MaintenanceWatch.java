@@ -3,18 +3,11 @@ package io.stowage.server.cluster.leadership;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.NodesQueryEncoder;
-import io.stowage.codecs.NodesReplyDecoder;
-import io.stowage.codecs.Role;
-import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
 import java.net.InetAddress;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,22 +15,13 @@ import org.jspecify.annotations.Nullable;
  * node into it, and when the member is elected meanwhile; this only once, for else members that all stand on such nodes would pass
  * the leadership round for ever. Belongs to the service's thread of the moment.
  */
-public final class MaintenanceWatch implements ReplySink {
+public final class MaintenanceWatch {
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MaintenanceDecoder.class);
-
-    private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + NodesQueryEncoder.BLOCK_LENGTH;
-    private static final long NOBODY = 0;
 
     private final String node;
     private final IpAddresses.@Nullable Words address;
-    private final UnsafeBuffer query = new UnsafeBuffer(new byte[LENGTH]);
-    private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final NodesQueryEncoder encoder = new NodesQueryEncoder();
-    private final NodesReplyDecoder reply = new NodesReplyDecoder();
     private final MaintenanceDecoder maintenance = new MaintenanceDecoder();
-    private long next;
-    private boolean isInMaintenance;
     private boolean hasYielded;
 
     /**
@@ -57,12 +41,10 @@ public final class MaintenanceWatch implements ReplySink {
         return node.isEmpty() && address == null;
     }
 
-    private boolean isOwn(final NodesReplyDecoder.RowsDecoder row, final String name) {
+    private boolean isOwn(final int id, final String name, final long ipHigh, final long ipLow) {
         return node.isEmpty()
-                ? address != null
-                        && address.high() == row.dataIp().high()
-                        && address.low() == row.dataIp().low()
-                : node.equals(name) || node.equals(Long.toString(row.node()));
+                ? address != null && address.high() == ipHigh && address.low() == ipLow
+                : node.equals(name) || node.equals(Integer.toUnsignedString(id));
     }
 
     /** Whether an entry that was applied a moment ago has put this member's node into maintenance. */
@@ -75,61 +57,24 @@ public final class MaintenanceWatch implements ReplySink {
             return false;
         }
         maintenance.wrapAndApplyHeader(buffer, offset, header);
-        if (maintenance.on() != BooleanType.TRUE || maintenance.node() == 0) {
-            return false;
-        }
-        isInMaintenance = false;
-        ask(engine, maintenance.node() - 1, 1);
-        return isInMaintenance;
+        final int named = (int) maintenance.node();
+        return maintenance.on() == BooleanType.TRUE
+                && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwn(id, name, ipHigh, ipLow));
     }
 
     /** Whether this member, which was elected a moment ago, should not be the leader. */
     public boolean wantsToYield(final Engine engine) {
-        if (isBlind() || !engine.isStarted()) {
+        if (!engine.isStarted()) {
             return false;
         }
-        isOn(engine);
-        final boolean wantsTo = isInMaintenance && !hasYielded;
-        hasYielded = isInMaintenance;
+        final boolean isOn = isOn(engine);
+        final boolean wantsTo = isOn && !hasYielded;
+        hasYielded = isOn;
         return wantsTo;
     }
 
     /** Whether this member's node is in maintenance. Looks at all nodes. */
     public boolean isOn(final Engine engine) {
-        isInMaintenance = false;
-        next = 0;
-        do {
-            ask(engine, next, 0);
-        } while (next != 0);
-        return isInMaintenance;
-    }
-
-    private void ask(final Engine engine, final long after, final int pageSize) {
-        Blank.message(encoder, query, headerEncoder)
-                .header()
-                .clusterHigh(engine.clusterHigh())
-                .clusterLow(engine.clusterLow())
-                .role(Role.OPERATOR);
-        encoder.after(after).pageSize(pageSize);
-        next = 0;
-        engine.onQuery(NOBODY, query, 0, LENGTH, this);
-    }
-
-    @Override
-    public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        if (Engine.templateId(buffer, offset, length) != NodesReplyDecoder.TEMPLATE_ID) {
-            return;
-        }
-        reply.wrapAndApplyHeader(buffer, offset, header);
-        next = reply.next();
-        for (final NodesReplyDecoder.RowsDecoder row : reply.rows()) {
-            final boolean isOn = row.maintenance() == BooleanType.TRUE;
-            isInMaintenance |= isOwn(row, row.name()) && isOn;
-        }
-    }
-
-    @Override
-    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-        throw new IllegalStateException("a query has no events");
+        return engine.isInMaintenance(this::isOwn);
     }
 }

@@ -1,25 +1,17 @@
 package io.stowage.server.cluster.members;
 
-import io.stowage.codecs.MemberListQueryEncoder;
-import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.MemberListReplyEncoder;
-import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.session.ClusterReplies;
 import java.io.IOException;
-import java.util.Map;
-import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,24 +19,17 @@ import org.slf4j.LoggerFactory;
  * Member lists on their way from the log to this member's host: the engine's list is told to the media driver's names and kept in a
  * file. Whether this member has to go because of it, {@link MoveWatch} sees. Belongs to the service's thread.
  */
-public final class MemberMoves implements ReplySink {
+public final class MemberMoves {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberMoves.class);
-    private static final int QUERY_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + MemberListQueryEncoder.BLOCK_LENGTH;
-    private static final long NOBODY = 0;
 
     private final ClusterMemberContext ctx;
     private final MemberNames names;
     private final Engine engine;
     private final ClusterReplies replies;
     private final MemberListRules rules;
-    private final UnsafeBuffer query = new UnsafeBuffer(new byte[QUERY_LENGTH]);
     private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final MemberListQueryEncoder queryEncoder = new MemberListQueryEncoder();
-    private final MemberListReplyDecoder reply = new MemberListReplyDecoder();
     private final MemberListReplyEncoder replyEncoder = new MemberListReplyEncoder();
-    private ListedHosts found = ListedHosts.NONE;
 
     public MemberMoves(
             final ClusterMemberContext ctx,
@@ -69,7 +54,7 @@ public final class MemberMoves implements ReplySink {
 
     /** The engine may have another list than before: one was applied, or a snapshot was loaded. */
     public void onList() {
-        final ListedHosts list = ask();
+        final ListedHosts list = list();
         if (!names.accept(list)) {
             return;
         }
@@ -92,7 +77,7 @@ public final class MemberMoves implements ReplySink {
 
     /** Answers who asks for the list, with what is configured beside it. */
     public void answer(final long sessionId, final long correlationId) {
-        final ListedHosts list = ask();
+        final ListedHosts list = list();
         replyEncoder.wrapAndApplyHeader(answer, 0, headerEncoder);
         final ReplyHeaderEncoder of = replyEncoder.header();
         of.correlationId(correlationId)
@@ -117,34 +102,7 @@ public final class MemberMoves implements ReplySink {
         return text.length() <= MemberListReplyEncoder.RowsEncoder.endpointLength() ? text : "";
     }
 
-    private ListedHosts ask() {
-        queryEncoder
-                .wrapAndApplyHeader(query, 0, headerEncoder)
-                .header()
-                .clusterHigh(engine.clusterHigh())
-                .clusterLow(engine.clusterLow())
-                .role(Role.OPERATOR);
-        found = ListedHosts.NONE;
-        engine.onQuery(NOBODY, query, 0, QUERY_LENGTH, this);
-        return found;
-    }
-
-    @Override
-    public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        if (Engine.templateId(buffer, offset, length) != MemberListReplyDecoder.TEMPLATE_ID) {
-            return;
-        }
-        reply.wrapAndApplyHeader(buffer, offset, header);
-        final long generation = reply.generation();
-        final Map<Integer, String> hosts = new TreeMap<>();
-        for (final MemberListReplyDecoder.RowsDecoder row : reply.rows()) {
-            hosts.put(row.member(), row.host());
-        }
-        found = new ListedHosts(generation, hosts);
-    }
-
-    @Override
-    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-        throw new IllegalStateException("a query has no events");
+    private ListedHosts list() {
+        return new ListedHosts(engine.memberListGeneration(), engine.memberHosts());
     }
 }

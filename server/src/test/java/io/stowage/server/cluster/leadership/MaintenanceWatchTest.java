@@ -55,6 +55,17 @@ class MaintenanceWatchTest {
     }
 
     @Test
+    void shouldYieldWhereItsNodeCameAfterAnotherWasRemoved() {
+        // given: the third node takes the place of the first in the table
+        apply(frames.removeNode(OTHER));
+        apply(frames.registerNode("10.0.0.3", "third"));
+
+        // when, then
+        assertThat(yieldsTo(new MaintenanceWatch("third", null), frames.maintenance(3, true)))
+                .isTrue();
+    }
+
+    @Test
     void shouldStayForEverythingElse() {
         assertThat(yieldsTo(watch, frames.maintenance(OTHER, true))).isFalse();
         assertThat(yieldsTo(watch, frames.maintenance(OWN, false))).isFalse();
