@@ -1,16 +1,21 @@
 package io.stowage.server.cluster.leadership;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
- * How service and host of a member agree that it lets another one lead: the service asks, the host looks whether another one can,
- * the service answers who wanted it, the host goes.
+ * The state machine of a hand-over. The service ({@link LeadershipControl}) asks, the host ({@link HandOverHost}) looks whether another member
+ * can lead, the service answers who wanted it, the host goes.
  *
  * <pre>
  *  NONE --ask--&gt; ASKED --grant--&gt; GRANTED --conclude--&gt; LEAVING --end--&gt; NONE
  *                  +--refuse--&gt; REFUSED --conclude--&gt; NONE      GRANTED --expire--&gt; NONE
  *  any but LEAVING --withdraw--&gt; NONE
  * </pre>
+ *
+ * <p>An operator asks once, and gets the answer. Maintenance waits for no answer: it {@linkplain #want wants}, and asks again as long as nothing
+ * has come of it, whether too few others were there, an operator's question was before it, or the service took too long.
  *
  * <p>Thread-safe: one thread of the service, one of the host.
  */
@@ -29,9 +34,16 @@ public final class HandOver {
         LEAVING
     }
 
+    static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NONE);
     private volatile int membersNeeded;
     private volatile int membersHeard;
+
+    // What maintenance wants; the service's thread alone looks at it.
+    private boolean isWanted;
+    private boolean hasTried;
+    private long triedNs;
 
     Stage stage() {
         return stage.get();
@@ -40,6 +52,26 @@ public final class HandOver {
     /** By the service. False where one is under way. */
     boolean ask() {
         return stage.compareAndSet(Stage.NONE, Stage.ASKED);
+    }
+
+    /** By the service: maintenance wants a hand-over, until there is one or it is withdrawn. */
+    void want() {
+        isWanted = true;
+        hasTried = false;
+    }
+
+    /** By the service, in every turn: asks for maintenance where that is due, and tells whether it did. */
+    boolean askIfWanted(final long nowNs, final BooleanSupplier isStillWanted) {
+        if (!isWanted || stage() != Stage.NONE || (hasTried && nowNs - triedNs < RETRY_INTERVAL_NS)) {
+            return false;
+        }
+        isWanted = isStillWanted.getAsBoolean();
+        if (!isWanted || !ask()) {
+            return false;
+        }
+        hasTried = true;
+        triedNs = nowNs;
+        return true;
     }
 
     /** By the host: another member can lead. */
@@ -78,6 +110,7 @@ public final class HandOver {
 
     /** By the service: it leads no longer, there is nothing to hand over. */
     void withdraw() {
+        isWanted = false;
         final Stage before = stage.get();
         if (before != Stage.LEAVING) {
             stage.compareAndSet(before, Stage.NONE);

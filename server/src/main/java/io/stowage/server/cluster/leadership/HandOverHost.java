@@ -1,17 +1,27 @@
 package io.stowage.server.cluster.leadership;
 
+import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.service.ClusterCounters;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.exceptions.AeronException;
+import io.aeron.security.AuthenticationException;
+import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.PeriodicTask;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.OtherMembers;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a leader out of the cluster when its service wants another one to lead, waits until one does, and brings it back as a
+ * The host's side of a {@link HandOver}: takes a leader out of the cluster, waits until another member leads, and brings it back as a
  * follower. Only where the leader hears of so many others that they can elect without it. Aeron Cluster knows no other way: whom
  * they elect cannot be chosen. A thread of its own, which sleeps.
  */
@@ -22,6 +32,7 @@ public final class HandOverHost implements AutoCloseable {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long WAY_BACK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long CLOSE_TIMEOUT_MS = 60_000;
+    private static final ErrorHandler SILENT = error -> {};
 
     private final ClusterMemberContext ctx;
     private final HandOver handOver;
@@ -31,6 +42,7 @@ public final class HandOverHost implements AutoCloseable {
     private final OtherMembers others;
     private final int membersNeeded;
     private final PeriodicTask task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, this::onError);
+    private AeronCluster.@Nullable AsyncConnect probe;
 
     private HandOverHost(
             final ClusterMemberContext ctx,
@@ -125,14 +137,63 @@ public final class HandOverHost implements AutoCloseable {
 
     /** Back too early, this member would be elected again: nobody's log is longer than that of the last leader. */
     private boolean awaitSuccessor() {
-        try (SuccessorProbe probe = new SuccessorProbe(ctx)) {
+        final Aeron aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clientName("stowage-successor-probe")
+                .errorHandler(SILENT)
+                .subscriberErrorHandler(SILENT));
+        try {
             final boolean isLed = await(
-                    probe::poll,
+                    () -> hearsOfLeader(aeron),
                     2 * ctx.elections().electionTimeoutNs()
                             + 4 * ctx.elections().candidateTimeoutNs());
-            await(probe::isWayBackFree, WAY_BACK_TIMEOUT_NS);
+            await(() -> isWayBackFree(aeron), WAY_BACK_TIMEOUT_NS);
             return isLed;
+        } finally {
+            CloseHelper.quietCloseAll(probe, aeron);
+            probe = null;
         }
+    }
+
+    /**
+     * Asks the others for a session, a step at a time, and shows no credentials: followers send the question on to the leader, and only a leader
+     * refuses. Nothing of it gets into the log. A follower that knows no leader yet makes it begin anew.
+     */
+    private boolean hearsOfLeader(final Aeron aeron) {
+        try {
+            if (probe == null) {
+                probe = AeronCluster.asyncConnect(new AeronCluster.Context()
+                        .aeron(aeron)
+                        .ownsAeronClient(false)
+                        .ingressChannel("aeron:udp")
+                        .ingressEndpoints(ctx.members().without(ctx.memberId()).ingressEndpoints())
+                        .egressChannel("aeron:udp?endpoint="
+                                + ctx.members().member(ctx.memberId()).host() + ":0")
+                        .messageTimeoutNs(ctx.elections().electionTimeoutNs())
+                        .errorHandler(SILENT));
+            }
+            probe.poll();
+            return false;
+        } catch (final AuthenticationException refusedByALeader) {
+            return true;
+        } catch (final AeronException noLeaderYet) {
+            CloseHelper.quietClose(probe);
+            probe = null;
+            return false;
+        }
+    }
+
+    /**
+     * Whether the media driver has let go of the consensus module that this member had: it looks after what clients leave behind once
+     * a second, and until then there is no place for the next one.
+     */
+    private static boolean isWayBackFree(final Aeron aeron) {
+        return ClusterCounters.find(
+                        aeron.countersReader(),
+                        ConsensusModule.Configuration.CONSENSUS_MODULE_STATE_TYPE_ID,
+                        ClusteredServiceContainer.Configuration.CLUSTER_ID_DEFAULT)
+                == Aeron.NULL_VALUE;
     }
 
     /** False where it did not happen in time, or this is closed. */

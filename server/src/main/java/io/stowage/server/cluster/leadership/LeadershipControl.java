@@ -6,55 +6,63 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FirstBlock;
+import io.stowage.engine.Engine;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What makes a leader let another member lead: an operator's word, or the maintenance of the node on which it stands. All members see
- * the command in the log; the leader alone answers, and asks its host. No state changes, nothing is journaled. Belongs to the
- * service's thread.
+ * The service's side of a {@link HandOver}: begins one on an operator's word or for the maintenance of this member's node, and answers the
+ * operator. All members see the command in the log; the leader alone acts. No state changes, nothing is journaled. Belongs to the service's
+ * thread.
  */
 public final class LeadershipControl {
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberControlDecoder.class);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipControl.class);
     private static final long NOBODY = -1;
-    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final int memberId;
     private final HandOver handOver;
+    private final MaintenanceWatch maintenance;
+    private final Engine engine;
     private final ClusterSessions sessions;
     private final ClusterReplies replies;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberControlDecoder control = new MemberControlDecoder();
+    /** Made once: it is passed in every turn of the service. */
+    private final BooleanSupplier stillWanted = this::isStillWanted;
+
     private long askingSession = NOBODY;
     private long askingCorrelation;
-    /** Maintenance wants this member to hand over: until it does so, or leads no longer. */
-    private boolean isWanted;
-
-    private boolean hasTried;
-    private long triedNs;
 
     public LeadershipControl(
-            final int memberId, final HandOver handOver, final ClusterSessions sessions, final ClusterReplies replies) {
+            final int memberId,
+            final HandOver handOver,
+            final MaintenanceWatch maintenance,
+            final Engine engine,
+            final ClusterSessions sessions,
+            final ClusterReplies replies) {
         this.memberId = memberId;
         this.handOver = handOver;
+        this.maintenance = maintenance;
+        this.engine = engine;
         this.sessions = sessions;
         this.replies = replies;
+        // A member that comes back has a new service: what the one before wanted is done.
+        handOver.withdraw();
     }
 
     /** A {@code MemberControl}, which the screen has let through. */
-    public void onCommand(
-            final ClusterSession session, final long position, final DirectBuffer buffer, final int offset) {
+    public void onCommand(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         if (!replies.isLeading()) {
             return;
         }
+        final long position = engine.position();
         header.wrap(buffer, offset);
         control.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         final long correlationId = control.header().correlationId();
@@ -93,49 +101,46 @@ public final class LeadershipControl {
         }
     }
 
-    /** Wants the host to let another one lead, on behalf of nobody who waits for an answer. */
-    public void yieldLeadership(final String why) {
-        LOGGER.info("member {} leads and wants to hand over: {}", memberId, why);
-        isWanted = true;
-        hasTried = false;
+    /** An entry was applied. On the hot path. */
+    public void onApplied(final DirectBuffer buffer, final int offset, final int length) {
+        if (replies.isLeading() && maintenance.wantsToYield(engine, buffer, offset, length)) {
+            want("its node enters maintenance");
+        }
     }
 
-    /**
-     * Answers what the host has decided, and asks it on behalf of maintenance: at once, and again as long as nothing has come of it, whether
-     * too few others were there, an operator's question was before it, or the host took too long.
-     *
-     * @return 1 if there was something to answer.
-     */
-    public int work(final long position, final long nowNs, final BooleanSupplier isStillWanted) {
-        return switch (handOver.stage()) {
-            case NONE -> {
-                if (isWanted && (!hasTried || nowNs - triedNs >= RETRY_INTERVAL_NS)) {
-                    askForMaintenance(nowNs, isStillWanted.getAsBoolean());
-                }
-                yield 0;
-            }
-            case ASKED, LEAVING -> 0;
-            case GRANTED, REFUSED -> {
-                answer(position);
-                handOver.conclude();
-                yield 1;
-            }
-        };
-    }
-
-    private void askForMaintenance(final long nowNs, final boolean isStillWanted) {
-        isWanted = isStillWanted;
-        if (isStillWanted && handOver.ask()) {
-            askingSession = NOBODY;
-            hasTried = true;
-            triedNs = nowNs;
+    /** This member was elected. */
+    public void lead() {
+        if (maintenance.wantsToYield(engine)) {
+            want("it was elected while its node is in maintenance");
         }
     }
 
     /** This member leads no longer: nobody is answered. */
     public void follow() {
-        isWanted = false;
         handOver.withdraw();
+    }
+
+    /** Asks for maintenance, and answers what the host has decided: 1 if there was something to answer. */
+    public int work(final long nowNs) {
+        if (handOver.askIfWanted(nowNs, stillWanted)) {
+            askingSession = NOBODY;
+        }
+        final HandOver.Stage stage = handOver.stage();
+        if (stage != HandOver.Stage.GRANTED && stage != HandOver.Stage.REFUSED) {
+            return 0;
+        }
+        answer(engine.position());
+        handOver.conclude();
+        return 1;
+    }
+
+    private void want(final String why) {
+        LOGGER.info("member {} leads and wants to hand over: {}", memberId, why);
+        handOver.want();
+    }
+
+    private boolean isStillWanted() {
+        return replies.isLeading() && maintenance.isOn(engine);
     }
 
     private void answer(final long position) {

@@ -1,11 +1,20 @@
 /**
  * How a leader lets another member lead, because an operator wants it or the maintenance of its node.
  *
- * <p>The service asks ({@code LeadershipControl}), the host takes the member out of the cluster until another one leads ({@code HandOverHost}),
- * and both agree by {@code HandOver}.
+ * <p>Aeron Cluster cannot pass leadership on. So the leader leaves, the others elect, and it comes back as a follower. Read two files:
+ * {@link io.stowage.server.cluster.leadership.HandOver} is the state machine, {@link io.stowage.server.cluster.leadership.HandOverHost} leaves
+ * and comes back.
  *
- * <p>Elections themselves are Aeron Cluster's. Whatever led to one, the service hears of it in {@code StowageService.onRoleChange}: who leads
- * begins to answer all sessions ({@code ClusterReplies.lead}), who led before ends that.
+ * <ol>
+ *   <li>The leader's service reads {@code cluster transfer-leader} in the log ({@code LeadershipControl.onCommand}), or finds its node in
+ *       maintenance ({@code MaintenanceWatch}): {@code ASKED}.
+ *   <li>The host's thread looks whether enough others are there to elect ({@code HandOverHost.judge}): {@code GRANTED} or {@code REFUSED}.
+ *   <li>The service answers the operator while it still can ({@code LeadershipControl.work}): {@code LEAVING}, if it was granted.
+ *   <li>The host closes engine, service and consensus module ({@code MemberCore}), waits until another member leads, and opens them anew
+ *       ({@code HandOverHost.leaveAndComeBack}): {@code NONE}.
+ * </ol>
+ *
+ * <p>Elections themselves are Aeron Cluster's. Whatever led to one, {@code MemberCoordinator.lead} and {@code follow} tell the parts of a member.
  */
 @NullMarked
 package io.stowage.server.cluster.leadership;

@@ -6,31 +6,32 @@ import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.agreement.StateHashes;
 import io.stowage.server.cluster.datagram.ChunkFeed;
-import io.stowage.server.cluster.leadership.LeaderChange;
 import io.stowage.server.cluster.leadership.LeadershipControl;
-import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.members.MemberMoves;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
-import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the members settle among themselves: who leads, and whether their states are the same, which comes out of the log like
  * everything else and goes into no engine and no journal; and where they run, which is state. Belongs to the service's thread.
+ *
+ * <p>A change of the leader does not touch the state. It changes who answers, and who speaks with chunks; clients find the new leader by
+ * themselves.
  */
 final class MemberCoordinator {
-    private final Engine engine;
+    private static final Logger LOGGER = LoggerFactory.getLogger(MemberCoordinator.class);
+
+    private final int memberId;
     private final ClusterReplies replies;
-    private final MaintenanceWatch maintenance;
     private final LeadershipControl leadership;
     private final StateHashes hashes;
     private final MemberMoves moves;
-    private final LeaderChange leaderChange;
-    /** Made once: it is asked in every turn of the service. */
-    private final BooleanSupplier stillToYield = this::isStillToYield;
+    private final @Nullable ChunkFeed chunkFeed;
 
     MemberCoordinator(
             final ClusterMemberContext ctx,
@@ -39,14 +40,13 @@ final class MemberCoordinator {
             final ClusterSessions sessions,
             final ClusterReplies replies,
             final @Nullable ChunkFeed chunkFeed) {
-        this.engine = engine;
+        this.memberId = ctx.memberId();
         this.replies = replies;
-        this.maintenance = host.maintenance();
-        this.leadership = new LeadershipControl(ctx.memberId(), host.handOver(), sessions, replies);
+        this.leadership =
+                new LeadershipControl(ctx.memberId(), host.handOver(), host.maintenance(), engine, sessions, replies);
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);
-        this.leaderChange =
-                new LeaderChange(ctx.memberId(), engine, replies, hashes, leadership, maintenance, chunkFeed);
+        this.chunkFeed = chunkFeed;
     }
 
     /** The state is where it begins: fresh, or loaded. */
@@ -55,9 +55,31 @@ final class MemberCoordinator {
         moves.onList();
     }
 
-    /** What follows when another member leads. */
-    LeaderChange leaderChange() {
-        return leaderChange;
+    /** A member was elected, this one or another, and leads from a position of the replicated log on; every member reads it there. */
+    void beginTerm(final int leader, final long termId, final long logPosition) {
+        LOGGER.info(
+                "member {}: member {} leads, in term {} from position {} of the replicated log on",
+                memberId,
+                leader,
+                termId,
+                logPosition);
+        replies.leadershipTermId(termId);
+        hashes.beginTerm(logPosition);
+    }
+
+    /** This member begins to lead: it answers all sessions, and hands over if its node is in maintenance. */
+    void lead() {
+        replies.lead();
+        leadership.lead();
+    }
+
+    /** This member leads no longer, or the leader is not known: it answers nobody. */
+    void follow() {
+        replies.follow();
+        leadership.follow();
+        if (chunkFeed != null) {
+            chunkFeed.follow();
+        }
     }
 
     /** Where the members shall run, which is state. */
@@ -73,7 +95,7 @@ final class MemberCoordinator {
     /** A message that concerns members, which the screen has let through. */
     void onMessage(final ClusterSession session, final int templateId, final DirectBuffer buffer, final int offset) {
         if (templateId == MemberControlDecoder.TEMPLATE_ID) {
-            leadership.onCommand(session, engine.position(), buffer, offset);
+            leadership.onCommand(session, buffer, offset);
         } else {
             hashes.onVote(session, buffer, offset);
         }
@@ -82,18 +104,11 @@ final class MemberCoordinator {
     /** An entry was applied, which ends at a position of the cluster's log. On the hot path. */
     void onApplied(final long logPosition, final DirectBuffer buffer, final int offset, final int length) {
         hashes.onPosition(logPosition);
-        if (replies.isLeading() && maintenance.wantsToYield(engine, buffer, offset, length)) {
-            leadership.yieldLeadership("its node enters maintenance");
-        }
-    }
-
-    /** Whether there is still a reason for what was asked for in vain. */
-    private boolean isStillToYield() {
-        return replies.isLeading() && maintenance.isOn(engine);
+        leadership.onApplied(buffer, offset, length);
     }
 
     int work(final long nowNs) {
-        return leadership.work(engine.position(), nowNs, stillToYield);
+        return leadership.work(nowNs);
     }
 
     /** Hashes of members' states that were compared. */

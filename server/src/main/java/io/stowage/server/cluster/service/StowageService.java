@@ -255,9 +255,9 @@ public final class StowageService implements ClusteredService {
         try {
             figures.role(newRole);
             if (newRole == Cluster.Role.LEADER) {
-                coordinator().leaderChange().lead();
+                coordinator().lead();
             } else {
-                coordinator().leaderChange().follow();
+                coordinator().follow();
             }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -281,7 +281,7 @@ public final class StowageService implements ClusteredService {
             }
             figures.leaderMember(leaderMemberId);
             this.leadershipTermId = leadershipTermId;
-            coordinator().leaderChange().beginTerm(leaderMemberId, leadershipTermId, logPosition);
+            coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
             if (engine.isStarted()) {
                 // By the new leader's clock: that of the one before may have been hours ahead, and the next tick as far
                 // away.

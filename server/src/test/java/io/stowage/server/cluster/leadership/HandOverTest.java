@@ -52,6 +52,42 @@ class HandOverTest {
     }
 
     @Test
+    void shouldAskForMaintenanceAgainAfterAPauseAsLongAsItLasts() {
+        handOver.want();
+        assertThat(handOver.askIfWanted(0, () -> true)).isTrue();
+        refuse();
+
+        assertThat(handOver.askIfWanted(HandOver.RETRY_INTERVAL_NS - 1, () -> true))
+                .isFalse();
+        assertThat(handOver.askIfWanted(HandOver.RETRY_INTERVAL_NS, () -> true)).isTrue();
+        refuse();
+
+        assertThat(handOver.askIfWanted(2 * HandOver.RETRY_INTERVAL_NS, () -> false))
+                .isFalse();
+        assertThat(handOver.askIfWanted(3 * HandOver.RETRY_INTERVAL_NS, () -> true))
+                .isFalse();
+    }
+
+    @Test
+    void shouldAskForMaintenanceOnceAnOperatorHasAskedInVain() {
+        handOver.ask();
+        handOver.want();
+        assertThat(handOver.askIfWanted(0, () -> true)).isFalse();
+
+        refuse();
+
+        assertThat(handOver.askIfWanted(1, () -> true)).isTrue();
+    }
+
+    @Test
+    void shouldForgetWhatMaintenanceWantsOfAMemberThatLeadsNoLonger() {
+        handOver.want();
+        handOver.withdraw();
+
+        assertThat(handOver.askIfWanted(0, () -> true)).isFalse();
+    }
+
+    @Test
     void shouldNotStopAMemberOnItsWay() {
         handOver.ask();
         handOver.grant();
@@ -59,5 +95,10 @@ class HandOverTest {
         handOver.withdraw();
 
         assertThat(handOver.stage()).isEqualTo(HandOver.Stage.LEAVING);
+    }
+
+    private void refuse() {
+        handOver.refuse(2, 1);
+        handOver.conclude();
     }
 }
