@@ -69,6 +69,7 @@ final class CommandDispatcher {
     private final MemberListCommand memberList;
     private final NodeCommands nodeCommands;
     private final PoolCommands poolCommands;
+    private final ChunkPlaces places;
     private final RegisterChunkCommand registerChunk;
     private final ChunkCommands chunkCommands;
     private final IsolationCommands isolationCommands;
@@ -137,12 +138,20 @@ final class CommandDispatcher {
         memberList = new MemberListCommand(tables.members, replies);
         final Renumbering renumbering =
                 new Renumbering(tables.cluster, tables.config, tables.nodes, tables.chunks, topology);
-        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, replies);
+        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, tables.troubles, replies);
         poolCommands = new PoolCommands(tables.cluster, tables.pools, replies);
         isolationCommands = new IsolationCommands(tables.chunks, tables.nodes, chunkStates, replies);
-        final ChunkPlaces places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, isolationCommands);
+        places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, chunkStates, isolationCommands);
         registerChunk = new RegisterChunkCommand(
-                tables.cluster, topology, tables.nodes, tables.pools, tables.chunks, places, accounting, replies);
+                tables.cluster,
+                topology,
+                tables.nodes,
+                tables.pools,
+                tables.chunks,
+                places,
+                accounting,
+                tables.troubles,
+                replies);
         chunkCommands = new ChunkCommands(
                 tables.cluster,
                 topology,
@@ -314,6 +323,7 @@ final class CommandDispatcher {
             case RaiseChunkIdsDecoder.TEMPLATE_ID -> {
                 if (tables.cluster.level() >= RulesLevel.V0_3) {
                     clusterCommands.raiseChunkIds(command);
+                    places.doubtAll(command);
                 }
             }
             default -> refuseTemplate(command, templateId);
@@ -424,6 +434,7 @@ final class CommandDispatcher {
         slots.verify();
         quotas.verify();
         chunkStates.verify();
+        places.verify();
         tables.candidates.verify();
     }
 }

@@ -31,6 +31,13 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ChunkProtocol {
+    /** Tries for which a node waits that others fall silent at its old or its new address: by default a minute, four session timeouts. */
+    private static final int RENUMBERING_TRIES = 60;
+
+    private static final int PORT_MASK = 0xFF;
+    private static final int SPREAD_FACTOR = 1_021;
+    private static final int SPREAD_MASK = 0x7FFF;
+
     private final ChunkSettings settings;
     private final ChunkRegistration registration;
     private final CommandIdentity identity;
@@ -57,7 +64,10 @@ public final class ChunkProtocol {
     private long dueNs;
     private boolean wantsPeers;
     private boolean isToRegister;
+    private boolean keepsId;
+    private boolean isJustRegistered;
     private boolean insistsOnId;
+    private int renumberingTries;
     private boolean isAccepted;
     private boolean capabilitiesKnown;
     private long enabledCapabilities;
@@ -103,8 +113,16 @@ public final class ChunkProtocol {
         }
     }
 
-    /** Registers in the next session though it has an id, which it tells: what it is registered with may have changed since. */
+    /**
+     * Says that the chunk's id is kept with its data. It registers in the next session even if it has an id, for the disk may have moved; if it has none, the disk is
+     * a new one, whichever was at its address before. Raises the incarnation by up to 255, depending on the port.
+     */
     public void register() {
+        if (!keepsId) {
+            // The daemons of a machine often share an incarnation, and the server tells a disk from its clone by that.
+            identity.incarnation(identity.incarnation() + (registration.port() & PORT_MASK));
+        }
+        keepsId = true;
         isToRegister = true;
     }
 
@@ -300,7 +318,7 @@ public final class ChunkProtocol {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
-        final int length = frames.registerChunk(identity, correlationId, registration);
+        final int length = frames.registerChunk(identity, correlationId, registration, keepsId);
         return send(out, length, correlationId, ChunkState.AWAIT_CHUNK, nowNs);
     }
 
@@ -386,6 +404,8 @@ public final class ChunkProtocol {
         identity.sender((int) reply.chunk());
         state = ChunkState.REOPEN;
         isToRegister = false;
+        isJustRegistered = true;
+        renumberingTries = 0;
         listener.onRegistered(identity.sender(), (int) reply.node());
         onCapabilities(enabled);
     }
@@ -401,6 +421,7 @@ public final class ChunkProtocol {
             awaitedCorrelationId = 0;
         }
         isAccepted = true;
+        isJustRegistered = false;
         if (result == ResultCode.PARTIAL) {
             listener.onUnlicensed(reply.expected(), reply.found());
         }
@@ -428,7 +449,11 @@ public final class ChunkProtocol {
             }
         } else if (reason == Reason.INCARNATION_TOO_OLD && !isAccepted) {
             // A chunk that has just started is the newest, whatever the clock said that gave it its incarnation.
-            identity.incarnation(expected + 1);
+            identity.incarnation(expected + 1 + (keepsId ? spread() : 0));
+            if (keepsId) {
+                // The server hears only the incarnation that has registered.
+                state = ChunkState.REGISTER_NODE;
+            }
             dueNs = nowNs;
         } else if (isFinal(result, reason)) {
             refusal = new Refusal(result, reason, expected, found, true);
@@ -441,16 +466,23 @@ public final class ChunkProtocol {
         }
     }
 
+    /** So that clones at several addresses, which are told the same incarnation, do not all take the same next one. */
+    private int spread() {
+        return (registration.ip().hashCode() * SPREAD_FACTOR + registration.port()) & SPREAD_MASK;
+    }
+
     private void retry(final ResultCode result, final Reason reason, final long nowNs) {
         switch (state) {
             case AWAIT_NODE -> {
                 // An operator moved or renamed the node: what he said stands.
-                final boolean isElsewhere = reason == Reason.NODE_DIFFERS;
+                // Where a new disk of this machine keeps another node alive at its address, waiting has no end.
+                renumberingTries = reason == Reason.CHUNK_ELSEWHERE ? renumberingTries + 1 : 0;
+                final boolean isElsewhere = reason == Reason.NODE_DIFFERS || renumberingTries > RENUMBERING_TRIES;
                 state = isElsewhere ? ChunkState.REGISTER_CHUNK : ChunkState.REGISTER_NODE;
                 dueNs = isElsewhere ? nowNs : nowNs + settings.retryDelayNs();
             }
             case AWAIT_CHUNK -> {
-                state = ChunkState.REGISTER_CHUNK;
+                state = renumberingTries > RENUMBERING_TRIES ? ChunkState.REGISTER_NODE : ChunkState.REGISTER_CHUNK;
                 dueNs = nowNs + settings.retryDelayNs();
             }
             case ALIVE -> {
@@ -458,8 +490,9 @@ public final class ChunkProtocol {
                     forgetFences();
                 } else if (result == ResultCode.UNKNOWN_CHUNK) {
                     // It names the id that it had: a state that was started afresh lets it keep it.
+                    // Two disks of one identity would take it from each other for ever, if neither waited.
                     forgetFences();
-                    dueNs = nowNs;
+                    dueNs = keepsId && isJustRegistered ? nowNs + settings.retryDelayNs() : nowNs;
                     state = ChunkState.REGISTER_NODE;
                 }
             }

@@ -16,6 +16,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.command.ToldCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.RulesLevel;
@@ -39,17 +40,6 @@ public final class KeepAliveCommand {
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param cluster    with versions.
-     * @param chunks     chunks.
-     * @param states     to change.
-     * @param accounting to tell of measurements.
-     * @param candidates to tell of tiers and capacities.
-     * @param paths      with what nodes complain of.
-     * @param replies    to answer with.
-     */
     public KeepAliveCommand(
             final ClusterTable cluster,
             final ChunkTable chunks,
@@ -67,11 +57,7 @@ public final class KeepAliveCommand {
         this.replies = replies;
     }
 
-    /**
-     * Applies a keepalive.
-     *
-     * @param command to apply.
-     */
+    /** Applies a keepalive. */
     public void keepAlive(final CommandContext command) {
         wrap(command);
         final int chunk = chunks.findById((int) keepAlive.chunk());
@@ -83,6 +69,9 @@ public final class KeepAliveCommand {
         } else if (incarnation < chunks.incarnation(chunk)) {
             replies.send(
                     command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, chunks.incarnation(chunk), incarnation);
+        } else if (chunks.port(chunk) == ChunkPlaces.NOWHERE || !Claim.admits(chunks.claim(chunk), incarnation)) {
+            // Where its disk is, is not known: every client registers upon this answer, and so tells.
+            replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, keepAlive.chunk());
         } else if (isSuperseded(command, chunk)) {
             // A measurement that was overtaken would count too little.
             replies.send(
