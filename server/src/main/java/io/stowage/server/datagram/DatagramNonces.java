@@ -2,7 +2,7 @@ package io.stowage.server.datagram;
 
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SessionProof;
-import io.stowage.server.session.Claim;
+import io.stowage.server.session.ClientClaim;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -36,7 +36,7 @@ final class DatagramNonces {
         return period == periodAt(nowNs) || period == periodAt(nowNs) - 1;
     }
 
-    byte[] of(final InetSocketAddress from, final Claim claim, final long period) {
+    byte[] of(final InetSocketAddress from, final ClientClaim claim, final long period) {
         final byte[] place = new byte[SessionProof.NONCE_LENGTH];
         final byte[] address = from.getAddress().getAddress();
         System.arraycopy(address, 0, place, 0, address.length);

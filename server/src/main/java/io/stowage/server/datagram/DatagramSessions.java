@@ -8,7 +8,7 @@ import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
 import io.stowage.engine.Engine;
 import io.stowage.server.session.Admission;
-import io.stowage.server.session.Claim;
+import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.Refusal;
@@ -101,7 +101,7 @@ final class DatagramSessions implements MessageHandler {
         if (!connect.wrap(frame, 0, length)) {
             return false;
         }
-        final Claim claim = connect.claim();
+        final ClientClaim claim = connect.claim();
         final Refusal refusal = admission.onDatagramRequest(claim, host.isServing());
         if (refusal != null) {
             tell(from, claim, 0, refusal);
@@ -119,7 +119,7 @@ final class DatagramSessions implements MessageHandler {
         if (!answer.wrap(frame, 0, length) || !DatagramNonces.isRecent(answer.sessionId(), nowNs)) {
             return false;
         }
-        final Claim claim = answer.claim();
+        final ClientClaim claim = answer.claim();
         final long period = answer.sessionId();
         final byte[] nonce = nonces.of(from, claim, period);
         final Refusal refusal = admission.onDatagramProof(
@@ -204,7 +204,10 @@ final class DatagramSessions implements MessageHandler {
     }
 
     private void tell(
-            final InetSocketAddress to, final Claim claim, final long sessionId, final @Nullable Refusal refusal) {
+            final InetSocketAddress to,
+            final ClientClaim claim,
+            final long sessionId,
+            final @Nullable Refusal refusal) {
         final DirectBuffer told = event.verdict(claim.correlationId(), sessionId, host.position(), refusal);
         send(to, told, event.length());
     }

@@ -62,7 +62,7 @@ public final class Admission {
     }
 
     /** A connect request: all that can be told before the challenge, so a full server spares the client the proof. */
-    public @Nullable Refusal onRequest(final Claim claim, final boolean isLocal, final OpenSessions sessions) {
+    public @Nullable Refusal onRequest(final ClientClaim claim, final boolean isLocal, final OpenSessions sessions) {
         final Refusal refusal = versionClusterAndRole(claim);
         if (refusal != null) {
             return refusal;
@@ -72,7 +72,7 @@ public final class Admission {
 
     /** The answer to the challenge. Others may have taken the room since the request. */
     public @Nullable Refusal onProof(
-            final Claim claim,
+            final ClientClaim claim,
             final boolean isLocal,
             final byte[] nonce,
             final ProofFrame answer,
@@ -82,7 +82,7 @@ public final class Admission {
     }
 
     /** The credentials that Aeron Cluster or a member's archive is shown: a connect request. */
-    public Step onCredentials(final Claim claim, final boolean isLocal) {
+    public Step onCredentials(final ClientClaim claim, final boolean isLocal) {
         if (!isRole(claim.role())) {
             return Step.REJECT;
         }
@@ -93,7 +93,7 @@ public final class Admission {
     }
 
     /** The answer to a member's challenge: whether it is right. */
-    public boolean onCredentialsProof(final Claim claim, final byte[] nonce, final ProofFrame answer) {
+    public boolean onCredentialsProof(final ClientClaim claim, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, false, nonce, answer) == null;
     }
 
@@ -101,7 +101,7 @@ public final class Admission {
      * A connect request in the replicated log, of a session that has proved who it is. <b>Frozen:</b> every member must decide alike, those
      * of released versions too. So this looks at no setting, and a new check goes into {@link #onCredentials}.
      */
-    public @Nullable Refusal onLoggedRequest(final Claim claim, final Speaker proved) {
+    public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final Speaker proved) {
         final Refusal refusal = versionClusterAndRole(claim);
         if (refusal == null && (claim.role() != proved.role() || claim.sender() != proved.sender())) {
             return new Refusal(
@@ -114,7 +114,7 @@ public final class Admission {
     }
 
     /** A connect request in a datagram. Refusals have no words: they would be longer than the request, and the client knows each reason. */
-    public @Nullable Refusal onDatagramRequest(final Claim claim, final boolean isLeading) {
+    public @Nullable Refusal onDatagramRequest(final ClientClaim claim, final boolean isLeading) {
         final Refusal refusal = version(claim);
         if (refusal != null) {
             return refusal.withoutWords();
@@ -130,7 +130,7 @@ public final class Admission {
             final boolean isLeading,
             final int openCount,
             final int maxSessions) {
-        final Claim claim = answer.claim();
+        final ClientClaim claim = answer.claim();
         if (claim.role() != Role.CHUNK) {
             return NO_CHUNK;
         }
@@ -151,7 +151,7 @@ public final class Admission {
     }
 
     /** Frozen with its three checks, for the sake of {@link #onLoggedRequest}. */
-    private @Nullable Refusal versionClusterAndRole(final Claim claim) {
+    private @Nullable Refusal versionClusterAndRole(final ClientClaim claim) {
         Refusal refusal = version(claim);
         if (refusal == null) {
             refusal = cluster(claim);
@@ -159,7 +159,7 @@ public final class Admission {
         return refusal == null ? role(claim) : refusal;
     }
 
-    private static @Nullable Refusal version(final Claim claim) {
+    private static @Nullable Refusal version(final ClientClaim claim) {
         if (Protocol.isCompatible(claim.protocolVersion())) {
             return null;
         }
@@ -170,7 +170,7 @@ public final class Admission {
                         + versionText(claim.protocolVersion()) + "; use a client of the same major version");
     }
 
-    private @Nullable Refusal cluster(final Claim claim) {
+    private @Nullable Refusal cluster(final ClientClaim claim) {
         final UUID named = new UUID(claim.clusterHigh(), claim.clusterLow());
         if ((claim.clusterHigh() == 0 && claim.clusterLow() == 0) || named.equals(clusterId)) {
             return null;
@@ -182,7 +182,7 @@ public final class Admission {
                         + "; check the address and the configured cluster");
     }
 
-    private static @Nullable Refusal role(final Claim claim) {
+    private static @Nullable Refusal role(final ClientClaim claim) {
         if (!isRole(claim.role())) {
             return new Refusal(
                     ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use one of the schema");
@@ -195,7 +195,7 @@ public final class Admission {
     }
 
     private @Nullable Refusal proof(
-            final Claim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
+            final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
         if (needsNoProof(isLocal) || answer.isMadeWith(settings.secrets(), claim, nonce)) {
             return null;
         }
@@ -206,7 +206,7 @@ public final class Admission {
                         + "; give this client the secret that the server has for it");
     }
 
-    private @Nullable Refusal room(final Claim claim, final OpenSessions sessions) {
+    private @Nullable Refusal room(final ClientClaim claim, final OpenSessions sessions) {
         final int maxSessions = settings.maxSessions();
         return SessionShares.hasRoom(claim.role(), maxSessions, sessions.openCount(), sessions::openCount)
                 ? null
@@ -218,7 +218,7 @@ public final class Admission {
         return isLocal && settings.secrets().isEmpty();
     }
 
-    private boolean hasSecret(final Claim claim) {
+    private boolean hasSecret(final ClientClaim claim) {
         return !settings.secrets().accepted(claim.role(), claim.sender()).isEmpty();
     }
 

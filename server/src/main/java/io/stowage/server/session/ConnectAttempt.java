@@ -8,7 +8,8 @@ package io.stowage.server.session;
  * @param responseStreamId to be answered on.
  * @param source           address that it came from; empty for shared memory.
  */
-record ConnectAttempt(int aeronSessionId, Claim claim, ResponseChannel channel, int responseStreamId, String source) {
+record ConnectAttempt(
+        int aeronSessionId, ClientClaim claim, ResponseChannel channel, int responseStreamId, String source) {
     /** Whether it comes from this machine and is answered there. */
     boolean isLocal() {
         return channel.loopback() && (source.isEmpty() || ResponseChannel.isLoopback(source));

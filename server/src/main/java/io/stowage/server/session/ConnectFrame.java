@@ -39,8 +39,8 @@ public final class ConnectFrame {
     }
 
     /** What the client says of itself. */
-    public Claim claim() {
-        return Claim.of((int) connect.protocolVersion(), connect.header());
+    public ClientClaim claim() {
+        return ClientClaim.of((int) connect.protocolVersion(), connect.header());
     }
 
     /** Stream on which the client wants to be answered. */

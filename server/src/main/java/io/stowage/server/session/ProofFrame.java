@@ -62,8 +62,8 @@ public final class ProofFrame {
     }
 
     /** For a door that keeps nothing of the request. The answer names no version: who was challenged had the right one. */
-    public Claim claim() {
-        return Claim.of(Protocol.VERSION, response.header());
+    public ClientClaim claim() {
+        return ClientClaim.of(Protocol.VERSION, response.header());
     }
 
     /** The secret that {@link Admission} found the proof to be made with; empty where it asked for none. */
@@ -72,7 +72,7 @@ public final class ProofFrame {
     }
 
     /** Whether the proof is made with a secret that the client may use, which is {@link #secret()} then. */
-    boolean isMadeWith(final Secrets secrets, final Claim claim, final byte[] nonce) {
+    boolean isMadeWith(final Secrets secrets, final ClientClaim claim, final byte[] nonce) {
         final byte[] proof = new byte[SessionProof.LENGTH];
         response.getProof(proof, 0, proof.length);
         final byte[] found = secrets.provedBy(claim.role(), claim.sender(), sessionId(), nonce, proof);

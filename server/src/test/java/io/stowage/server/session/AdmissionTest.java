@@ -94,7 +94,7 @@ class AdmissionTest {
                 .isEqualTo("in");
     }
 
-    private String request(final Claim claim, final boolean isLocal, final Open open) {
+    private String request(final ClientClaim claim, final boolean isLocal, final Open open) {
         return told(withoutSecrets.onRequest(claim, isLocal, open));
     }
 
@@ -103,7 +103,7 @@ class AdmissionTest {
         return told(withSecrets.onProof(answer.claim(), true, NONCE, answer, open));
     }
 
-    private static String logged(final Admission member, final Claim claim) {
+    private static String logged(final Admission member, final ClientClaim claim) {
         return told(member.onLoggedRequest(claim, new Proved(Role.CHUNK, SENDER)));
     }
 
@@ -123,8 +123,8 @@ class AdmissionTest {
         return new Admission(new UUID(1, OURS), new SessionContext().secrets(secrets));
     }
 
-    private static Claim claim(final int version, final long clusterLow, final Role role) {
-        return new Claim(version, 1, clusterLow, role, SENDER, 1);
+    private static ClientClaim claim(final int version, final long clusterLow, final Role role) {
+        return new ClientClaim(version, 1, clusterLow, role, SENDER, 1);
     }
 
     private static ProofFrame answer(final long clusterLow, final Role role, final byte[] secret) {

@@ -40,7 +40,7 @@ class SessionStateTest {
         final Session session = new Session(
                 1,
                 new Origin("aeron:ipc"),
-                new ConnectAttempt(1, new Claim(0, 0, 0, Role.OPERATOR, 0, 2), channel, 3, ""),
+                new ConnectAttempt(1, new ClientClaim(0, 0, 0, Role.OPERATOR, 0, 2), channel, 3, ""),
                 new ReplyMemory(1_024));
 
         // when

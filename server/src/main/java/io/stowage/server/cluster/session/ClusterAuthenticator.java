@@ -4,7 +4,7 @@ import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.session.Admission;
-import io.stowage.server.session.Claim;
+import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
@@ -45,13 +45,13 @@ public final class ClusterAuthenticator implements Authenticator {
 
     /** What is known of a client that has no session yet. */
     private static final class Handshake {
-        private final Claim claim;
+        private final ClientClaim claim;
         private final long deadlineMs;
         private final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
         private boolean isAnswered;
         private boolean isProved;
 
-        private Handshake(final Claim claim, final long deadlineMs) {
+        private Handshake(final ClientClaim claim, final long deadlineMs) {
             this.claim = claim;
             this.deadlineMs = deadlineMs;
         }

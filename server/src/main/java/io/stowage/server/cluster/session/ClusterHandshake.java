@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.session;
 
 import io.stowage.server.session.Admission;
-import io.stowage.server.session.Claim;
+import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.Refusal;
 import io.stowage.server.session.SessionContext;
@@ -46,7 +46,7 @@ public final class ClusterHandshake {
         if (session.state() == ClusterSession.State.REFUSED || !frame.wrap(buffer, offset, length)) {
             return false;
         }
-        final Claim claim = frame.claim();
+        final ClientClaim claim = frame.claim();
         final Refusal refusal = admission.onLoggedRequest(claim, session);
         if (refusal == null) {
             session.open();

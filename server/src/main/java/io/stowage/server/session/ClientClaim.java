@@ -12,9 +12,10 @@ import io.stowage.codecs.Role;
  * @param sender          id of the extent manager or chunk, 0 for the others.
  * @param correlationId   to be returned with the answer.
  */
-public record Claim(int protocolVersion, long clusterHigh, long clusterLow, Role role, int sender, long correlationId) {
-    static Claim of(final int protocolVersion, final CommandHeaderDecoder header) {
-        return new Claim(
+public record ClientClaim(
+        int protocolVersion, long clusterHigh, long clusterLow, Role role, int sender, long correlationId) {
+    static ClientClaim of(final int protocolVersion, final CommandHeaderDecoder header) {
+        return new ClientClaim(
                 protocolVersion,
                 header.clusterHigh(),
                 header.clusterLow(),
