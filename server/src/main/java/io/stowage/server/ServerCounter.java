@@ -1,7 +1,6 @@
 package io.stowage.server;
 
 import io.stowage.server.admin.Metric;
-import io.stowage.server.admin.Metric.Type;
 import java.util.List;
 
 /**
@@ -10,32 +9,46 @@ import java.util.List;
  */
 public enum ServerCounter {
     /** Commands written into the log and applied. */
-    COMMANDS(1001, "commands", Type.COUNTER, "stowage_commands", "commands written into the log and applied"),
+    COMMANDS(1001, "commands", Metric.Type.COUNTER, "stowage_commands", "commands written into the log and applied"),
 
     /** Queries answered from the state. */
-    QUERIES(1002, "queries", Type.COUNTER, "stowage_queries", "queries answered from the state"),
+    QUERIES(1002, "queries", Metric.Type.COUNTER, "stowage_queries", "queries answered from the state"),
 
     /** Replies and events handed to sessions. */
-    REPLIES(1003, "replies", Type.COUNTER, "stowage_replies", "replies and events handed to sessions"),
+    REPLIES(1003, "replies", Metric.Type.COUNTER, "stowage_replies", "replies and events handed to sessions"),
 
     /** Commands and queries answered without a place in the log: malformed, not allowed, no space. */
-    REFUSED(1004, "refused", Type.COUNTER, "stowage_requests_refused", "commands and queries refused before the log"),
+    REFUSED(
+            1004,
+            "refused",
+            Metric.Type.COUNTER,
+            "stowage_requests_refused",
+            "commands and queries refused before the log"),
 
     /** Frames that nobody could be answered for. */
-    DROPPED(1005, "dropped", Type.COUNTER, "stowage_frames_dropped", "frames dropped because nobody could be answered"),
+    DROPPED(
+            1005,
+            "dropped",
+            Metric.Type.COUNTER,
+            "stowage_frames_dropped",
+            "frames dropped because nobody could be answered"),
 
     /** Sessions that are open now. */
-    SESSIONS_OPEN(1006, "sessions open", Type.GAUGE, "stowage_sessions", "sessions that are open now"),
+    SESSIONS_OPEN(1006, "sessions open", Metric.Type.GAUGE, "stowage_sessions", "sessions that are open now"),
 
     /** Handshakes that were refused. */
     SESSIONS_REFUSED(
-            1007, "sessions refused", Type.COUNTER, "stowage_handshakes_refused", "handshakes that were refused"),
+            1007,
+            "sessions refused",
+            Metric.Type.COUNTER,
+            "stowage_handshakes_refused",
+            "handshakes that were refused"),
 
     /** Sessions that were closed because their client took its replies too slowly. */
     SESSIONS_CLOSED_SLOW(
             1008,
             "sessions closed slow",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_slow_sessions_closed",
             "sessions closed because the client was too slow"),
 
@@ -43,33 +56,37 @@ public enum ServerCounter {
     BACK_PRESSURE(
             1009,
             "back pressure",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_replies_delayed",
             "replies and events that had to wait for a client"),
 
     /** Position of the log, bytes. */
     JOURNAL_POSITION(
-            1010, "journal position", Type.GAUGE, "stowage_journal_position_bytes", "position of the log, bytes"),
+            1010,
+            "journal position",
+            Metric.Type.GAUGE,
+            "stowage_journal_position_bytes",
+            "position of the log, bytes"),
 
     /** Batches written into the journal. */
-    BATCHES(1011, "batches", Type.COUNTER, "stowage_batches", "batches written into the journal"),
+    BATCHES(1011, "batches", Metric.Type.COUNTER, "stowage_batches", "batches written into the journal"),
 
     /** 1 while commands are refused because the disk is nearly full, else 0. */
     DISK_FULL(
             1012,
             "disk full",
-            Type.GAUGE,
+            Metric.Type.GAUGE,
             "stowage_journal_disk_full",
             "1 while commands are refused because the disk is nearly full"),
 
     /** Errors that the error log counted. */
-    ERRORS(1013, "errors", Type.COUNTER, "stowage_errors", "errors; the error log tells which"),
+    ERRORS(1013, "errors", Metric.Type.COUNTER, "stowage_errors", "errors; the error log tells which"),
 
     /** Most requests that one turn of the loop took. */
     BATCH_LARGEST(
             1014,
             "batch largest",
-            Type.GAUGE,
+            Metric.Type.GAUGE,
             "stowage_batch_largest_requests",
             "most requests that one turn of the loop took"),
 
@@ -77,7 +94,7 @@ public enum ServerCounter {
     TURNS_FULL(
             1015,
             "turns full",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_turns_full",
             "turns that took as much as a turn may take: more was probably waiting"),
 
@@ -85,7 +102,7 @@ public enum ServerCounter {
     JOURNAL_TIME(
             1016,
             "journal time ns",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_journal_seconds",
             "time spent on taking batches in and writing them into the journal"),
 
@@ -93,7 +110,7 @@ public enum ServerCounter {
     JOURNAL_TIME_LONGEST(
             1017,
             "journal time longest ns",
-            Type.GAUGE,
+            Metric.Type.GAUGE,
             "stowage_journal_longest_seconds",
             "longest time that taking one batch in and writing it took"),
 
@@ -101,7 +118,7 @@ public enum ServerCounter {
     APPLY_TIME(
             1018,
             "apply time ns",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_apply_seconds",
             "time spent on applying batches and answering"),
 
@@ -109,7 +126,7 @@ public enum ServerCounter {
     APPLY_TIME_LONGEST(
             1019,
             "apply time longest ns",
-            Type.GAUGE,
+            Metric.Type.GAUGE,
             "stowage_apply_longest_seconds",
             "longest time that applying one batch took"),
 
@@ -117,7 +134,7 @@ public enum ServerCounter {
     REPLIES_WAITING(
             1020,
             "replies waiting",
-            Type.GAUGE,
+            Metric.Type.GAUGE,
             "stowage_replies_waiting_bytes",
             "bytes of replies that wait for slow clients now"),
 
@@ -125,7 +142,7 @@ public enum ServerCounter {
     STATE_HASH_VOTES(
             1021,
             "state hash votes",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_state_hashes_compared",
             "hashes of members' states that were compared with this member's"),
 
@@ -133,7 +150,7 @@ public enum ServerCounter {
     STATE_HASHES_AGREED(
             1022,
             "state hashes agreed",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_state_hashes_agreed",
             "positions at which a majority of the members had this member's state"),
 
@@ -141,18 +158,22 @@ public enum ServerCounter {
     DATAGRAMS_DROPPED(
             1023,
             "datagrams dropped",
-            Type.COUNTER,
+            Metric.Type.COUNTER,
             "stowage_datagrams_dropped",
             "datagrams that were malformed, late, not proved, or too many");
 
     private final int typeId;
     private final String label;
-    private final Type type;
+    private final Metric.Type type;
     private final String metricName;
     private final String description;
 
     ServerCounter(
-            final int typeId, final String label, final Type type, final String metricName, final String description) {
+            final int typeId,
+            final String label,
+            final Metric.Type type,
+            final String metricName,
+            final String description) {
         this.typeId = typeId;
         this.label = label;
         this.type = type;

@@ -1,6 +1,5 @@
 package io.stowage.tools;
 
-import static io.stowage.tools.ClusterCommandsTest.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -68,13 +67,13 @@ class ReadingCommandsTest {
     @Test
     void shouldListNodesAndTopology() {
         final JsonNode nodes = server.run("node", "list", "--json").json();
-        assertThat(values(nodes, "name")).containsExactly("n1", "n2", "n3");
-        assertThat(values(nodes, "dataIp")).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
-        assertThat(values(nodes, "chunks")).containsExactly("1", "1", "1");
+        assertThat(ClusterCommandsTest.values(nodes, "name")).containsExactly("n1", "n2", "n3");
+        assertThat(ClusterCommandsTest.values(nodes, "dataIp")).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
+        assertThat(ClusterCommandsTest.values(nodes, "chunks")).containsExactly("1", "1", "1");
 
         final JsonNode domains = server.run("topology", "show", "--json").json();
-        assertThat(values(domains, "name")).containsExactlyInAnyOrder("z1", "r1", "r2", "r3");
-        assertThat(values(domains, "capacityBytes"))
+        assertThat(ClusterCommandsTest.values(domains, "name")).containsExactlyInAnyOrder("z1", "r1", "r2", "r3");
+        assertThat(ClusterCommandsTest.values(domains, "capacityBytes"))
                 .containsExactlyInAnyOrder(
                         Long.toString(3 * TIB), Long.toString(TIB), Long.toString(TIB), Long.toString(TIB));
         assertThat(server.run("topology", "show").text().lines().map(String::strip))
@@ -125,7 +124,7 @@ class ReadingCommandsTest {
         final JsonNode chunks = server.run("chunk", "list", "--json", "--connect", server.endpoint())
                 .json();
 
-        assertThat(values(chunks, "health")).containsExactly("HEALTHY", "HEALTHY", "HEALTHY");
+        assertThat(ClusterCommandsTest.values(chunks, "health")).containsExactly("HEALTHY", "HEALTHY", "HEALTHY");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.stowage.server.admin;
 
-import io.stowage.server.admin.Metric.Type;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,15 +9,21 @@ public final class Metrics {
     private static final List<Metric> CLUSTER = new ArrayList<>();
 
     static final Metric INFO = host(
-            Type.GAUGE, "stowage_build", "always 1; labels tell the version and the cluster", "version", "cluster");
+            Metric.Type.GAUGE,
+            "stowage_build",
+            "always 1; labels tell the version and the cluster",
+            "version",
+            "cluster");
     static final Metric READY =
-            host(Type.GAUGE, "stowage_ready", "1 while the host serves, else 0: /readyz says what it waits for");
+            host(Metric.Type.GAUGE, "stowage_ready", "1 while the host serves, else 0: /readyz says what it waits for");
     static final Metric LEADS = host(
-            Type.GAUGE, "stowage_leader", "1 where the host answers clients: a leader, or a server that stands alone");
+            Metric.Type.GAUGE,
+            "stowage_leader",
+            "1 where the host answers clients: a leader, or a server that stands alone");
 
     /** Latency. */
     public static final Metric BATCH_TIME = host(
-            Type.HISTOGRAM,
+            Metric.Type.HISTOGRAM,
             "stowage_batch_seconds",
             "how long batches took to be journaled, applied and answered; in a cluster each command is one");
 
@@ -73,13 +78,14 @@ public final class Metrics {
         return List.copyOf(CLUSTER);
     }
 
-    private static Metric host(final Type type, final String name, final String description, final String... labels) {
+    private static Metric host(
+            final Metric.Type type, final String name, final String description, final String... labels) {
         HOST.add(new Metric(type, name, description, List.of(labels)));
         return HOST.getLast();
     }
 
     private static Metric cluster(final String name, final String description, final String... labels) {
-        CLUSTER.add(new Metric(Type.GAUGE, name, description, List.of(labels)));
+        CLUSTER.add(new Metric(Metric.Type.GAUGE, name, description, List.of(labels)));
         return CLUSTER.getLast();
     }
 }
