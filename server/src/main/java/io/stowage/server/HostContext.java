@@ -2,6 +2,8 @@ package io.stowage.server;
 
 import io.stowage.engine.Limits;
 import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalLayout;
 import io.stowage.server.session.Secrets;
@@ -9,47 +11,39 @@ import io.stowage.server.session.SessionContext;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that a server and a member of a cluster share. Fluent; concluded once, by who launches it. Not thread-safe. What belongs to
- * sessions, channels and journal stands in contexts of their own: {@link #sessions()}, {@link #media()}, {@link #journal()}.
+ * What a server or a member of a cluster is launched with. The settings are in {@link #config()}, and {@link Key} declares and explains them;
+ * the accessors here and in {@link #sessions()}, {@link #media()} and {@link #journal()} are only shorter ways to some of them, and a new
+ * setting needs none. Fluent; concluded once, by who launches it. Not thread-safe.
  */
 public abstract class HostContext<C extends HostContext<C>> {
-    /** Default of {@link #maxCommandBytes(int)}. */
-    public static final int MAX_COMMAND_BYTES_DEFAULT = 512 << 10;
-
-    /** Default of {@link #tickIntervalMs(long)}. */
-    public static final long TICK_INTERVAL_MS_DEFAULT = 1_000;
-
     private static final int MIN_COMMAND_BYTES = 4 << 10;
 
-    private final SessionContext sessions = new SessionContext();
-    private final MediaContext media = new MediaContext();
-    private final Journal.Context journal = new Journal.Context();
+    private final HostConfig config;
+    private final SessionContext sessions;
+    private final MediaContext media;
+    private final Journal.Context journal;
     private @Nullable Path directory;
-    private Limits limits;
-    private MachineSettings machine = MachineSettings.SHARED;
-    private int maxCommandBytes = MAX_COMMAND_BYTES_DEFAULT;
-    private long tickIntervalMs = TICK_INTERVAL_MS_DEFAULT;
-    private UpgradePolicy upgradePolicy = UpgradePolicy.AUTO;
-    private SnapshotSettings snapshots = SnapshotSettings.DEFAULT;
-    private Supplier<IdleStrategy> idleStrategySupplier = IdleStrategyKind.BACKOFF::create;
     private @Nullable ErrorHandler errorHandler;
     private Runnable terminationHook = () -> {};
     private @Nullable AdminSettings admin;
-    private boolean concluded;
 
-    /**
-     * The defaults, without a directory.
-     *
-     * @param limits default of {@link #limits(Limits)}.
-     */
-    protected HostContext(final Limits limits) {
-        this.limits = limits;
+    protected HostContext(final HostConfig config) {
+        this.config = config;
+        this.sessions = new SessionContext(config);
+        this.media = new MediaContext(config);
+        this.journal = new Journal.Context(config);
+    }
+
+    /** {@return the value of each key, to be changed there} */
+    public HostConfig config() {
+        return config;
     }
 
     /** {@return this context} */
@@ -65,10 +59,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         return media;
     }
 
-    /**
-     * Settings of the journal, to be changed there: sync level, lengths of files, free space. Its directory, clock and error handler are
-     * those of the host, and so is the sync level of a member.
-     */
+    /** {@return settings of the journal, to be changed there; its directory, clock and error handler are those of the host} */
     public Journal.Context journal() {
         return journal;
     }
@@ -85,60 +76,47 @@ public abstract class HostContext<C extends HostContext<C>> {
         return Objects.requireNonNull(directory, "directory is not set");
     }
 
-    /** How much the engine holds; the same on all members of a cluster. Memory is taken for it at start. */
     public C limits(final Limits value) {
-        requireNotConcluded();
-        limits = value;
+        config.limits(value);
         return self();
     }
 
-    /** {@return how much the engine holds} */
     public Limits limits() {
-        return limits;
+        return config.limits();
     }
 
-    /**
-     * Longest command; a longer one is refused as malformed. The same on all members of a cluster.
-     *
-     * @param value bytes.
-     */
     public C maxCommandBytes(final int value) {
-        requireNotConcluded();
-        maxCommandBytes = value;
+        config.set(Key.SERVER_MAX_COMMAND_BYTES, value);
         return self();
     }
 
-    /** {@return longest command, bytes} */
     public int maxCommandBytes() {
-        return maxCommandBytes;
+        return config.smallNumber(Key.SERVER_MAX_COMMAND_BYTES);
     }
 
-    /**
-     * Time between the entries by which the log keeps time.
-     *
-     * @param value milliseconds.
-     */
     public C tickIntervalMs(final long value) {
-        requireNotConcluded();
-        tickIntervalMs = value;
+        config.set(Key.SERVER_TICK_INTERVAL, TimeUnit.MILLISECONDS.toNanos(value));
         return self();
     }
 
-    /** {@return time between ticks, milliseconds} */
     public long tickIntervalMs() {
-        return tickIntervalMs;
+        return config.millis(Key.SERVER_TICK_INTERVAL);
     }
 
-    /** How often a snapshot is made from the journal, and what is kept of snapshots and journal. */
     public C snapshots(final SnapshotSettings value) {
-        requireNotConcluded();
-        snapshots = value;
+        config.set(Key.SNAPSHOT_INTERVAL_BYTES, value.intervalBytes())
+                .set(Key.SNAPSHOT_KEEP, value.keep())
+                .set(Key.SNAPSHOT_JOURNAL_KEEP_BYTES, value.journalKeepBytes())
+                .set(Key.SNAPSHOT_JOURNAL_KEEP_TIME, TimeUnit.MILLISECONDS.toNanos(value.journalKeepMs()));
         return self();
     }
 
-    /** {@return how often a snapshot is made} */
     public SnapshotSettings snapshots() {
-        return snapshots;
+        return new SnapshotSettings(
+                config.number(Key.SNAPSHOT_INTERVAL_BYTES),
+                config.smallNumber(Key.SNAPSHOT_KEEP),
+                config.number(Key.SNAPSHOT_JOURNAL_KEEP_BYTES),
+                config.millis(Key.SNAPSHOT_JOURNAL_KEEP_TIME));
     }
 
     /**
@@ -151,56 +129,31 @@ public abstract class HostContext<C extends HostContext<C>> {
         return self();
     }
 
-    /**
-     * What the host takes of its machine for itself: the thread that applies the log is pinned, also one that drives the loop by an invoker.
-     *
-     * @param value CPUs of that thread, and whether memory is locked.
-     */
     public C machine(final MachineSettings value) {
-        requireNotConcluded();
-        machine = value;
+        config.set(Key.SERVER_CPUS, value.cpus()).set(Key.SERVER_LOCK_MEMORY, value.lockMemory());
         return self();
     }
 
-    /** {@return what the host takes of its machine; default: nothing} */
     public MachineSettings machine() {
-        return machine;
+        return new MachineSettings(config.text(Key.SERVER_CPUS), config.isTrue(Key.SERVER_LOCK_MEMORY));
     }
 
-    /**
-     * Whether newer rules than those in force are agreed to. A server raises its level at start, a cluster once all members agree.
-     */
     public C upgradePolicy(final UpgradePolicy value) {
-        requireNotConcluded();
-        upgradePolicy = value;
+        config.set(Key.UPGRADE_LEVEL, value);
         return self();
     }
 
-    /** {@return whether newer rules are agreed to; default: they are} */
     public UpgradePolicy upgradePolicy() {
-        return upgradePolicy;
+        return config.choice(Key.UPGRADE_LEVEL, UpgradePolicy.class);
     }
 
-    /** What all threads do when there is nothing to do, by name. */
     public C idleStrategy(final IdleStrategyKind kind) {
-        media.idleStrategySupplier(kind::create);
-        return idleStrategySupplier(kind::create);
-    }
-
-    /**
-     * What the host's own threads do when there is nothing to do.
-     *
-     * @param value makes the strategy; back-off by default.
-     */
-    public C idleStrategySupplier(final Supplier<IdleStrategy> value) {
-        requireNotConcluded();
-        idleStrategySupplier = value;
+        config.set(Key.SERVER_IDLE, kind);
         return self();
     }
 
-    /** {@return what the host's own threads do when idle} */
     public Supplier<IdleStrategy> idleStrategySupplier() {
-        return idleStrategySupplier;
+        return media.idleStrategySupplier();
     }
 
     /**
@@ -252,12 +205,16 @@ public abstract class HostContext<C extends HostContext<C>> {
         return admin;
     }
 
-    /** Ends the time of changes, and checks what needs no other setting. */
+    /** Ends the time of changes, and checks what servers and members have in common. */
     protected final void concludeHost() {
-        requireNotConcluded();
-        concluded = true;
+        config.conclude();
         require(directory != null, "directory is not set: say where the state shall be kept");
-        require(tickIntervalMs > 0, "tickIntervalMs must be positive: " + tickIntervalMs);
+        // These check themselves when they are made: better now than half way through the start.
+        limits();
+        snapshots();
+        machine();
+        media.conclude(directory());
+        journal.directory(directory());
     }
 
     /** The longest command that fits into a batch of the journal, bytes. */
@@ -275,16 +232,14 @@ public abstract class HostContext<C extends HostContext<C>> {
      */
     protected final void checkCommandLength(final int longest, final String where) {
         require(
-                maxCommandBytes >= MIN_COMMAND_BYTES && maxCommandBytes <= longest,
+                maxCommandBytes() >= MIN_COMMAND_BYTES && maxCommandBytes() <= longest,
                 "maxCommandBytes must be between " + MIN_COMMAND_BYTES + " and " + longest + ", which fits into "
-                        + where + ": " + maxCommandBytes);
+                        + where + ": " + maxCommandBytes());
     }
 
     /** A setting may be changed before the launch only. */
     protected final void requireNotConcluded() {
-        if (concluded) {
-            throw new IllegalStateException("the context was concluded already: use one for each launch");
-        }
+        config.requireNotConcluded();
     }
 
     /**
@@ -300,8 +255,6 @@ public abstract class HostContext<C extends HostContext<C>> {
 
     @Override
     public String toString() {
-        return "directory=" + directory + ", limits=" + limits + ", maxCommandBytes=" + maxCommandBytes
-                + ", tickIntervalMs=" + tickIntervalMs + ", " + machine + ", " + snapshots + ", " + sessions + ", "
-                + media + ", " + journal;
+        return "directory=" + directory + ", secrets=" + sessions.secrets() + ", " + config;
     }
 }

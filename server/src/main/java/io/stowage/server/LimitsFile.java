@@ -2,10 +2,13 @@ package io.stowage.server;
 
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Limits;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LimitsFile {
     private static final String NAME = "limits.conf";
+    private static final List<Key> KEYS = Key.ofSection("limits");
 
     private LimitsFile() {}
 
@@ -38,25 +42,18 @@ public final class LimitsFile {
         final Properties values = new Properties();
         try {
             values.load(new StringReader(TextReader.read(file)));
-            return new Limits(
-                    value(values, "nodes"),
-                    value(values, "domains"),
-                    value(values, "pools"),
-                    value(values, "chunks"),
-                    value(values, "extent-managers"),
-                    value(values, "space-rows"),
-                    value(values, "staged-rows"),
-                    value(values, "reservation-rows"));
+            final HostConfig config = new HostConfig();
+            for (final Key key : KEYS) {
+                config.set(
+                        key, Integer.parseInt(values.getProperty(key.path(), "").strip()));
+            }
+            return config.limits();
         } catch (final IOException | IllegalArgumentException e) {
             throw new ServerException(
                     "the file " + file + ", which says by which limits this directory was written, cannot be used ("
                             + e.getMessage() + "); correct it, or restore it from a backup",
                     e);
         }
-    }
-
-    private static int value(final Properties values, final String name) {
-        return Integer.parseInt(values.getProperty("limits." + name, "").strip());
     }
 
     /**
@@ -66,27 +63,12 @@ public final class LimitsFile {
      */
     public static void keep(final Path directory, final Limits limits) {
         final Path file = of(directory);
-        final String text = """
-                # What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.
-                limits.nodes = %d
-                limits.domains = %d
-                limits.pools = %d
-                limits.chunks = %d
-                limits.extent-managers = %d
-                limits.space-rows = %d
-                limits.staged-rows = %d
-                limits.reservation-rows = %d
-                """.formatted(
-                        limits.nodes(),
-                        limits.domains(),
-                        limits.pools(),
-                        limits.chunks(),
-                        limits.extentManagers(),
-                        limits.spaceRows(),
-                        limits.stagedRows(),
-                        limits.reservationRows());
+        final HostConfig config = new HostConfig().limits(limits);
+        final StringBuilder text = new StringBuilder(
+                "# What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.\n");
+        KEYS.forEach(key -> text.append(key.path() + " = " + config.number(key) + '\n'));
         try {
-            if (Files.exists(file) && TextReader.read(file).equals(text)) {
+            if (Files.exists(file) && TextReader.read(file).contentEquals(text)) {
                 return;
             }
             DurableFiles.replace(file, text);

@@ -9,9 +9,6 @@ import io.stowage.probe.CpuSet;
  * @param lockMemory whether the engine's tables are kept from being swapped out.
  */
 public record MachineSettings(String cpus, boolean lockMemory) {
-    /** Takes nothing. */
-    public static final MachineSettings SHARED = new MachineSettings("", false);
-
     /**
      * Checks the list of CPUs.
      *

@@ -118,7 +118,7 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
         if (store.newestPosition() < end) {
             LOGGER.info("the limits have changed: the state at position {} is saved by the old ones first", end);
             new SnapshotMaker(ctx.directory(), before)
-                    .make(ctx.replayProgress())
+                    .make(ReplayProgress.NONE)
                     .warnings()
                     .forEach(LOGGER::warn);
         }

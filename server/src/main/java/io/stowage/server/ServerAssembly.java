@@ -203,10 +203,7 @@ final class ServerAssembly implements AutoCloseable {
         final AtomicLong replayed = new AtomicLong();
         final long end = journal.recovery().position();
         status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes are");
-        return (entries, position, timestampMs) -> {
-            replayed.set(position);
-            ctx.replayProgress().onProgress(entries, position, timestampMs);
-        };
+        return (entries, position, timestampMs) -> replayed.set(position);
     }
 
     private String obstacle() {

@@ -1,7 +1,8 @@
 package io.stowage.server;
 
 import io.stowage.engine.Limits;
-import io.stowage.server.replay.ReplayProgress;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import java.util.UUID;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -119,9 +120,6 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Settings of a server; concluded by {@link #launch}. */
     public static final class Context extends HostContext<Context> {
-        /** Default of {@link #maxBatchCommands(int)}. */
-        public static final int MAX_BATCH_COMMANDS_DEFAULT = 1_024;
-
         /** Default of {@link #limits(Limits)}: as many extent managers as there may be, for one server has no others that would have to agree. */
         public static final Limits LIMITS_DEFAULT = Limits.defaults().withExtentManagers(Limits.MAX_EXTENT_MANAGERS);
 
@@ -130,16 +128,18 @@ public final class StandaloneServer implements AutoCloseable {
 
         private @Nullable UUID clusterId;
         private int[] startAfresh = {};
-        private int maxBatchCommands = MAX_BATCH_COMMANDS_DEFAULT;
         private boolean useAgentInvoker;
         private int datagramPort = NO_DATAGRAMS;
-        private ReplayProgress replayProgress = ReplayProgress.NONE;
         private EpochClock epochClock = SystemEpochClock.INSTANCE;
         private NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
         /** With the defaults, and no directory yet. */
         public Context() {
-            super(LIMITS_DEFAULT);
+            this(new HostConfig().limits(LIMITS_DEFAULT));
+        }
+
+        public Context(final HostConfig config) {
+            super(config);
         }
 
         @Override
@@ -206,16 +206,13 @@ public final class StandaloneServer implements AutoCloseable {
             return clusterId;
         }
 
-        /** Commands and queries that one turn of the loop takes at most. */
         public Context maxBatchCommands(final int value) {
-            requireNotConcluded();
-            maxBatchCommands = value;
+            config().set(Key.SERVER_MAX_BATCH_COMMANDS, value);
             return this;
         }
 
-        /** {@return requests of one turn of the loop} */
         public int maxBatchCommands() {
-            return maxBatchCommands;
+            return config().smallNumber(Key.SERVER_MAX_BATCH_COMMANDS);
         }
 
         /**
@@ -232,18 +229,6 @@ public final class StandaloneServer implements AutoCloseable {
         /** {@return whether the caller runs the loop} */
         public boolean useAgentInvoker() {
             return useAgentInvoker;
-        }
-
-        /** Told how far the replay at start has come. */
-        public Context replayProgress(final ReplayProgress value) {
-            requireNotConcluded();
-            replayProgress = value;
-            return this;
-        }
-
-        /** {@return told about the replay} */
-        public ReplayProgress replayProgress() {
-            return replayProgress;
         }
 
         /**
@@ -292,18 +277,15 @@ public final class StandaloneServer implements AutoCloseable {
                     startAfresh.length <= limits().extentManagers(),
                     "startAfresh names " + startAfresh.length + " extent managers, but the limit is "
                             + limits().extentManagers());
-            require(maxBatchCommands > 0, "maxBatchCommands must be positive: " + maxBatchCommands);
-            sessions().conclude();
-            media().conclude(directory());
-            journal().directory(directory()).epochClock(epochClock);
+            journal().epochClock(epochClock);
             checkCommandLength(longestCommandOfBatch(), "a batch of the journal");
             return this;
         }
 
         @Override
         public String toString() {
-            return "StandaloneServer.Context{clusterId=" + clusterId + ", maxBatchCommands=" + maxBatchCommands
-                    + ", useAgentInvoker=" + useAgentInvoker + ", " + super.toString() + '}';
+            return "StandaloneServer.Context{clusterId=" + clusterId + ", useAgentInvoker=" + useAgentInvoker + ", "
+                    + super.toString() + '}';
         }
     }
 }

@@ -24,10 +24,10 @@ class ServerSettingsTest {
                 .isNotEqualTo(MediaContext.defaultAeronDirectoryName(directory.resolve("other")));
         assertThat(ctx.toString())
                 .contains("directory=" + directory)
-                .contains("maxSessions=4096")
+                .contains("session.max-sessions=4096")
                 .contains("secrets=none")
                 .contains("endpoint=localhost:5707")
-                .contains("syncLevel=PROCESS");
+                .contains("journal.sync=PROCESS");
     }
 
     /** So that tools find the server of a directory by whatever path it was named. */

@@ -14,7 +14,7 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.MediaContext;
+import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -42,7 +42,7 @@ final class BenchClients implements AutoCloseable {
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(idle.create())
-                .publicationTermBufferLength(MediaContext.TERM_BUFFER_LENGTH_DEFAULT)
+                .publicationTermBufferLength((int) Key.MEDIA_TERM_BYTES.defaultNumber())
                 .termBufferSparseFile(true)
                 .imageLivenessTimeoutNs(livenessNs)
                 .publicationConnectionTimeoutNs(livenessNs)

@@ -1,7 +1,6 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.server.MediaContext;
-import io.stowage.server.cluster.ElectionContext;
+import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 public record MemberTimes(long electionTimeoutNs, long candidateTimeoutNs, long livenessNs) {
     /** As members have them by default: a death is noticed. */
     static final MemberTimes DEFAULT = new MemberTimes(
-            ElectionContext.ELECTION_TIMEOUT_NS_DEFAULT,
-            ElectionContext.CANDIDATE_TIMEOUT_NS_DEFAULT,
-            MediaContext.LIVENESS_TIMEOUT_NS_DEFAULT);
+            Key.CLUSTER_ELECTION_TIMEOUT.defaultNumber(),
+            Key.CLUSTER_CANDIDATE_TIMEOUT.defaultNumber(),
+            Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());
 
     /** For members that stand still while the others have their turn: nobody may take that for death. */
     static final MemberTimes OF_TURNS =

@@ -1,10 +1,11 @@
 package io.stowage.server.cluster;
 
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
 import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.members.MemberListRules;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.Secrets;
 import java.nio.charset.StandardCharsets;
@@ -17,37 +18,31 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a member. Fluent; concluded once, by {@link ClusterMember#launch}. Not thread-safe. What belongs to sessions, media
- * driver, journal, elections and the log stands in contexts of their own: {@link #sessions()}, {@link #media()}, {@link #journal()},
- * {@link #elections()}, {@link #log()}.
+ * What a member is launched with; concluded by {@link ClusterMember#launch}.
  *
  * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} decide what is refused, and
  * {@link #hashIntervalBytes} where states are compared: they have to be the same on all members, and a member that finds them
  * different stops.
  */
 public final class ClusterMemberContext extends HostContext<ClusterMemberContext> {
-    /** Default of {@link #hashIntervalBytes(long)}. */
-    public static final long HASH_INTERVAL_BYTES_DEFAULT = 64L << 20;
-
-    private static final long MIN_HASH_INTERVAL_BYTES = 4 << 10;
-
-    private final ElectionContext elections = new ElectionContext();
-    private final ReplicatedLogContext log = new ReplicatedLogContext();
+    private final ElectionContext elections;
+    private final ReplicatedLogContext log;
     private @Nullable UUID clusterId;
     private @Nullable MemberEndpoints members;
     private @Nullable Path firstState;
     private boolean isFirstStateCopy;
     private int memberId;
-    private String node = "";
-    private long hashIntervalBytes = HASH_INTERVAL_BYTES_DEFAULT;
-    private SyncLevel syncLevel = SyncLevel.PROCESS;
-    private boolean isJournalOn = true;
     private long rulesHash;
-    private boolean takesDatagrams = true;
 
     /** With the defaults, and no directory, cluster or members yet. */
     public ClusterMemberContext() {
-        super(Limits.defaults());
+        this(new HostConfig());
+    }
+
+    public ClusterMemberContext(final HostConfig config) {
+        super(config);
+        this.elections = new ElectionContext(config);
+        this.log = new ReplicatedLogContext(config);
     }
 
     @Override
@@ -134,37 +129,22 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return isFirstStateCopy;
     }
 
-    /**
-     * On which node of the topology this member stands: when that enters maintenance, a leader lets another member lead.
-     *
-     * @param value name or id of the node, as the cluster knows it; empty: nothing is watched.
-     */
     public ClusterMemberContext node(final String value) {
-        requireNotConcluded();
-        node = value;
+        config().set(Key.CLUSTER_NODE, value);
         return this;
     }
 
-    /** {@return name or id of the node on which this member stands; empty: not told} */
     public String node() {
-        return node;
+        return config().text(Key.CLUSTER_NODE);
     }
 
-    /**
-     * Bytes of log from one comparison of the members' states to the next; the same on all members. Each takes the hash of its state,
-     * which holds it up for that long.
-     *
-     * @param value bytes; 0: members compare their states only when one begins to lead.
-     */
     public ClusterMemberContext hashIntervalBytes(final long value) {
-        requireNotConcluded();
-        hashIntervalBytes = value;
+        config().set(Key.CLUSTER_HASH_INTERVAL_BYTES, value);
         return this;
     }
 
-    /** {@return bytes of log from one comparison of the members' states to the next} */
     public long hashIntervalBytes() {
-        return hashIntervalBytes;
+        return config().number(Key.CLUSTER_HASH_INTERVAL_BYTES);
     }
 
     /**
@@ -174,30 +154,21 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * @param value level, best the same on all members.
      */
     public ClusterMemberContext syncLevel(final SyncLevel value) {
-        requireNotConcluded();
-        syncLevel = value;
+        config().set(Key.JOURNAL_SYNC, value);
         return this;
     }
 
-    /** {@return what an acknowledged command survives} */
     public SyncLevel syncLevel() {
-        return syncLevel;
+        return journal().syncLevel();
     }
 
-    /**
-     * Whether the member writes what it applies into a journal of its own, so that all tools work on its directory.
-     *
-     * @param value true by default.
-     */
     public ClusterMemberContext journal(final boolean value) {
-        requireNotConcluded();
-        isJournalOn = value;
+        config().set(Key.CLUSTER_JOURNAL, value);
         return this;
     }
 
-    /** {@return whether the member writes a journal of its own} */
     public boolean isJournalOn() {
-        return isJournalOn;
+        return config().isTrue(Key.CLUSTER_JOURNAL);
     }
 
     /** Whether the others accept this member as one of them, and not only as an address. */
@@ -212,20 +183,9 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return rulesHash;
     }
 
-    /**
-     * Whether chunks may speak to the member in datagrams, on the port behind its own: thousands of them cost a row each, and no streams.
-     *
-     * @param value default: true.
-     */
-    public ClusterMemberContext takesDatagrams(final boolean value) {
-        requireNotConcluded();
-        takesDatagrams = value;
-        return this;
-    }
-
     /** {@return whether chunks may speak to the member in datagrams} */
     public boolean takesDatagrams() {
-        return takesDatagrams;
+        return !config().text(Key.SERVER_DATAGRAM_PORT).strip().equalsIgnoreCase("none");
     }
 
     /**
@@ -234,29 +194,24 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      * @throws ServerException if they do not fit together, naming them.
      */
     public ClusterMemberContext conclude() {
+        media().endpoint("").useEmbeddedDriver(true);
         concludeHost();
         require(
                 clusterId != null && !clusterId.equals(new UUID(0, 0)),
                 "clusterId is not set: give all members the same UUID, which 'stowage init' makes");
         require(members != null, "members are not set: name all of them like 0=host0:5710,1=host1:5710,2=host2:5710");
         members().member(memberId);
-        require(
-                hashIntervalBytes == 0 || hashIntervalBytes >= MIN_HASH_INTERVAL_BYTES,
-                "hashIntervalBytes must be 0 or at least " + MIN_HASH_INTERVAL_BYTES + ": " + hashIntervalBytes);
         elections.conclude();
         log.conclude(media().termBufferLength());
         checkCommandLength(
                 Math.min(longestCommandOfBatch(), log.maxMessageBytes()),
                 "a batch of the journal and an eighth of the log's termLength");
-        sessions().conclude();
-        media().endpoint("").useEmbeddedDriver(true).conclude(directory());
-        journal().directory(directory()).syncLevel(SyncLevel.PROCESS);
         require(
                 !sessions().secrets().isEmpty() || members().areLoopback(),
                 "without secrets a member serves this machine only, but the members are " + members()
                         + ": give all of them the secrets that 'stowage init --members' writes");
         rulesHash = hash("limits=" + limits() + " maxCommandBytes=" + maxCommandBytes() + " operatorMayActForOthers="
-                + sessions().operatorMayActForOthers() + " hashIntervalBytes=" + hashIntervalBytes + " members="
+                + sessions().operatorMayActForOthers() + " hashIntervalBytes=" + hashIntervalBytes() + " members="
                 + MemberListRules.signature(members()));
         return this;
     }
@@ -272,9 +227,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
 
     @Override
     public String toString() {
-        return "ClusterMemberContext{clusterId=" + clusterId + ", members=" + members + ", memberId=" + memberId
-                + ", node="
-                + node + ", hashIntervalBytes=" + hashIntervalBytes + ", syncLevel=" + syncLevel + ", isJournalOn="
-                + isJournalOn + ", " + elections + ", " + log + ", " + super.toString() + '}';
+        return "ClusterMemberContext{clusterId=" + clusterId + ", members=" + members + ", memberId=" + memberId + ", "
+                + super.toString() + '}';
     }
 }

@@ -1,5 +1,7 @@
 package io.stowage.server.journal;
 
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,33 +194,13 @@ public final class Journal implements AutoCloseable {
 
     /** Settings of a journal. Fluent; concluded once, by {@link Journal#open}. Sizes in bytes. */
     public static final class Context {
-        /** Default of {@link #cycleBytes(long)}. */
-        public static final long CYCLE_BYTES_DEFAULT = 256L << 20;
-
-        /** Default of {@link #blockBytes(long)}. */
-        public static final long BLOCK_BYTES_DEFAULT = 64L << 20;
-
-        /** Default of {@link #maxBatchBytes(int)}. */
-        public static final int MAX_BATCH_BYTES_DEFAULT = 1 << 20;
-
-        /** Default of {@link #reserveBytes(long)}. */
-        public static final long RESERVE_BYTES_DEFAULT = 64L << 20;
-
-        /** Default of {@link #minFreeBytes(long)}. */
-        public static final long MIN_FREE_BYTES_DEFAULT = 256L << 20;
-
         private static final long BLOCK_BYTES_MIN = 64L << 10;
         private static final long FILE_BYTES_MAX = Integer.MAX_VALUE;
         private static final int BLOCK_SHARE_OF_BATCH = 4;
         private static final int PAGE_LENGTH = 4096;
 
+        private final HostConfig config;
         private @Nullable Path directory;
-        private SyncLevel syncLevel = SyncLevel.PROCESS;
-        private long cycleBytes = CYCLE_BYTES_DEFAULT;
-        private long blockBytes = BLOCK_BYTES_DEFAULT;
-        private int maxBatchBytes = MAX_BATCH_BYTES_DEFAULT;
-        private long reserveBytes = RESERVE_BYTES_DEFAULT;
-        private long minFreeBytes = MIN_FREE_BYTES_DEFAULT;
         private EpochClock epochClock = SystemEpochClock.INSTANCE;
         private ErrorHandler errorHandler = LangUtil::rethrowUnchecked;
         private CycleForce cycleForce = CycleForce.SYSTEM;
@@ -227,18 +209,19 @@ public final class Journal implements AutoCloseable {
         private boolean concluded;
 
         /** With the defaults, and no directory yet. */
-        public Context() {}
+        public Context() {
+            this(new HostConfig());
+        }
+
+        /** With the keys {@code journal.*} of a host, which {@link Key} explains. */
+        public Context(final HostConfig config) {
+            this.config = config;
+        }
 
         /** The same settings again, for a journal that is opened a second time. */
         public Context copy() {
-            final Context copied = new Context();
+            final Context copied = new Context(config.copy());
             copied.directory = directory;
-            copied.syncLevel = syncLevel;
-            copied.cycleBytes = cycleBytes;
-            copied.blockBytes = blockBytes;
-            copied.maxBatchBytes = maxBatchBytes;
-            copied.reserveBytes = reserveBytes;
-            copied.minFreeBytes = minFreeBytes;
             copied.epochClock = epochClock;
             copied.errorHandler = errorHandler;
             copied.cycleForce = cycleForce;
@@ -257,6 +240,10 @@ public final class Journal implements AutoCloseable {
                 throw new IllegalStateException("the context was concluded already: use one for each journal");
             }
             concluded = true;
+            final long cycleBytes = cycleBytes();
+            final long blockBytes = blockBytes();
+            final int maxBatchBytes = maxBatchBytes();
+            final long reserveBytes = reserveBytes();
             check(directory != null, "directory is not set: say where the journal shall lie");
             check(cycleBytes > 0, "cycleBytes must be positive: " + cycleBytes);
             check(
@@ -264,7 +251,7 @@ public final class Journal implements AutoCloseable {
                     "firstPosition must be that of an entry, a multiple of 8: " + firstPosition);
             check(maxBatchBytes >= PAGE_LENGTH, "maxBatchBytes must be at least " + PAGE_LENGTH + ": " + maxBatchBytes);
             check(reserveBytes >= 0, "reserveBytes must not be negative: " + reserveBytes);
-            check(minFreeBytes >= 0, "minFreeBytes must not be negative: " + minFreeBytes);
+            check(minFreeBytes() >= 0, "minFreeBytes must not be negative: " + minFreeBytes());
             check(
                     blockBytes >= BLOCK_BYTES_MIN && Long.bitCount(blockBytes) == 1,
                     "blockBytes must be a power of two of at least " + BLOCK_BYTES_MIN + ": " + blockBytes);
@@ -319,78 +306,58 @@ public final class Journal implements AutoCloseable {
             return lock;
         }
 
-        /** What a committed batch survives. */
         public Context syncLevel(final SyncLevel level) {
-            this.syncLevel = level;
+            config.set(Key.JOURNAL_SYNC, level);
             return this;
         }
 
-        /** What a committed batch survives. */
         public SyncLevel syncLevel() {
-            return syncLevel;
+            return config.choice(Key.JOURNAL_SYNC, SyncLevel.class);
         }
 
-        /** Log bytes after which the next batch begins another cycle file. */
         public Context cycleBytes(final long bytes) {
-            this.cycleBytes = bytes;
+            config.set(Key.JOURNAL_CYCLE_BYTES, bytes);
             return this;
         }
 
-        /** Log bytes of a cycle file, in bytes. */
         public long cycleBytes() {
-            return cycleBytes;
+            return config.number(Key.JOURNAL_CYCLE_BYTES);
         }
 
-        /**
-         * How much of a cycle file is mapped at a time; files grow by it, sparsely.
-         *
-         * @param bytes a power of two, more than four times the largest batch.
-         */
         public Context blockBytes(final long bytes) {
-            this.blockBytes = bytes;
+            config.set(Key.JOURNAL_BLOCK_BYTES, bytes);
             return this;
         }
 
-        /** How much of a cycle file is mapped at a time, in bytes. */
         public long blockBytes() {
-            return blockBytes;
+            return config.number(Key.JOURNAL_BLOCK_BYTES);
         }
 
-        /**
-         * Bound of a batch, its header included.
-         *
-         * @param bytes at least 4096.
-         */
         public Context maxBatchBytes(final int bytes) {
-            this.maxBatchBytes = bytes;
+            config.set(Key.JOURNAL_MAX_BATCH_BYTES, bytes);
             return this;
         }
 
-        /** Bound of a batch, in bytes. */
         public int maxBatchBytes() {
-            return maxBatchBytes;
+            return config.smallNumber(Key.JOURNAL_MAX_BATCH_BYTES);
         }
 
-        /** How far ahead of the writer blocks are allotted (fallocate), in steps of half of it; 0 for not at all. */
         public Context reserveBytes(final long bytes) {
-            this.reserveBytes = bytes;
+            config.set(Key.JOURNAL_RESERVE_BYTES, bytes);
             return this;
         }
 
-        /** How far ahead of the writer blocks are allotted, in bytes. */
         public long reserveBytes() {
-            return reserveBytes;
+            return config.number(Key.JOURNAL_RESERVE_BYTES);
         }
 
-        /** Free space of the file system below which {@link JournalAppender#hasSpace()} says no. */
         public Context minFreeBytes(final long bytes) {
-            this.minFreeBytes = bytes;
+            config.set(Key.JOURNAL_MIN_FREE_BYTES, bytes);
             return this;
         }
 
-        /** Free space that must be left, in bytes. */
         public long minFreeBytes() {
-            return minFreeBytes;
+            return config.number(Key.JOURNAL_MIN_FREE_BYTES);
         }
 
         /**
@@ -426,14 +393,6 @@ public final class Journal implements AutoCloseable {
 
         CycleForce cycleForce() {
             return cycleForce;
-        }
-
-        @Override
-        public String toString() {
-            return "Journal.Context{directory=" + directory + ", syncLevel=" + syncLevel + ", cycleBytes=" + cycleBytes
-                    + ", blockBytes=" + blockBytes + ", maxBatchBytes=" + maxBatchBytes + ", reserveBytes="
-                    + reserveBytes
-                    + ", minFreeBytes=" + minFreeBytes + '}';
         }
 
         private static void check(final boolean condition, final String message) {

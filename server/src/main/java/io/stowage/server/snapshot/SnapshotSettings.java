@@ -9,9 +9,6 @@ package io.stowage.server.snapshot;
  * @param journalKeepMs    of log that stay although snapshots cover them, milliseconds; 0: age keeps nothing.
  */
 public record SnapshotSettings(long intervalBytes, int keep, long journalKeepBytes, long journalKeepMs) {
-    /** Every GiB of log; three snapshots; the last 16 GiB of log, however old. */
-    public static final SnapshotSettings DEFAULT = new SnapshotSettings(1L << 30, 3, 16L << 30, 0);
-
     /** Checks what is given. */
     public SnapshotSettings {
         if (intervalBytes < 0 || keep < 1 || journalKeepBytes < 0 || journalKeepMs < 0) {

@@ -1,7 +1,7 @@
 package io.stowage.tools.agent;
 
+import io.stowage.server.config.Key;
 import io.stowage.tools.ToolException;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import java.nio.file.Path;
 import java.util.EnumMap;

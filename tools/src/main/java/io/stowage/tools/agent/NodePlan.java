@@ -2,8 +2,8 @@ package io.stowage.tools.agent;
 
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.probe.FileSystemProbe;
+import io.stowage.server.config.Key;
 import io.stowage.tools.ToolException;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

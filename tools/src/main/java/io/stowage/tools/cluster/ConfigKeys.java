@@ -2,8 +2,8 @@ package io.stowage.tools.cluster;
 
 import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.state.Setting;
+import io.stowage.server.config.Key;
 import io.stowage.sim.scenario.SchemaIr;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.NearestName;
 import io.stowage.tools.output.Candidates;
 import java.util.List;

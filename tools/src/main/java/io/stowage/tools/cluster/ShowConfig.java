@@ -2,8 +2,8 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ConfigRow;
+import io.stowage.server.config.Key;
 import io.stowage.tools.Stowage;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;

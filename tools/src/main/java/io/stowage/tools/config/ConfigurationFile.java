@@ -1,5 +1,6 @@
 package io.stowage.tools.config;
 
+import io.stowage.server.config.Key;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -25,7 +26,7 @@ public final class ConfigurationFile {
                 """);
         String section = "";
         for (final Key key : Key.values()) {
-            final String own = key.path().substring(0, key.path().indexOf('.'));
+            final String own = key.section();
             if (!own.equals(section)) {
                 file.append(section.isEmpty() ? "\n" : "}\n\n").append(own).append(" {\n");
                 section = own;

@@ -1,5 +1,6 @@
 package io.stowage.tools.config;
 
+import io.stowage.server.config.Key;
 import java.util.Iterator;
 
 /** For the shell: the keys of the configuration file, each ready for its value. */

@@ -1,6 +1,8 @@
 package io.stowage.tools.config;
 
 import com.typesafe.config.ConfigValue;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import io.stowage.tools.ToolException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +166,7 @@ public final class Settings {
     }
 
     /** One of the constants of an enum, whatever its case. */
-    public <E extends Enum<E>> E constant(final Key key, final E[] values) {
+    public <E extends Enum<?>> E constant(final Key key, final E[] values) {
         final String text = string(key).toUpperCase(Locale.ROOT).replace('-', '_');
         return Stream.of(values)
                 .filter(value -> value.name().equals(text))
@@ -177,6 +179,34 @@ public final class Settings {
                                         Stream.of(values)
                                                 .map(value -> value.name().toLowerCase(Locale.ROOT))
                                                 .toList())));
+    }
+
+    /**
+     * The values of some keys, for a host; all others keep their defaults, so that what it does not use cannot keep it from starting.
+     *
+     * @throws ToolException if one of them is not of its kind.
+     */
+    public HostConfig config(final List<Key> keys) {
+        final HostConfig config = new HostConfig();
+        keys.forEach(key -> copy(key, config));
+        return config;
+    }
+
+    private void copy(final Key key, final HostConfig config) {
+        switch (key.kind()) {
+            case COUNT -> config.set(key, count(key));
+            case SIZE -> config.set(key, key.isSmall() ? smallBytes(key) : bytes(key));
+            case DURATION -> config.set(key, nanos(key));
+            case TRUTH -> config.set(key, isTrue(key));
+            case TEXT -> {
+                if (key.choices().length == 0) {
+                    config.set(key, string(key));
+                } else {
+                    config.set(key, constant(key, key.choices()));
+                }
+            }
+            case LIST -> throw new IllegalArgumentException("a host takes no lists: " + key.path());
+        }
     }
 
     /** Whether anybody has told a value: false where it is the default. */
@@ -206,8 +236,8 @@ public final class Settings {
 
     private String likelier(final Key key) {
         return switch (key.kind()) {
-            case SIZE -> Quantity.SIZE.likelier(text(key), Quantity.SIZE.read(key.defaultText()));
-            case DURATION -> Quantity.TIME.likelier(text(key), Quantity.TIME.read(key.defaultText()));
+            case SIZE -> Quantity.SIZE.likelier(text(key), key.defaultNumber());
+            case DURATION -> Quantity.TIME.likelier(text(key), key.defaultNumber());
             default -> "";
         };
     }

@@ -2,11 +2,11 @@ package io.stowage.tools.members;
 
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,8 @@
 package io.stowage.tools.serve;
 
-import io.stowage.server.MediaContext;
 import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.config.Key;
 import io.stowage.tools.Version;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ public final class AdminEndpoint {
 
     /** Any free one where the server's is no port: the server says what is wrong with its endpoint. */
     private static int portOf(final String endpoint) {
-        final String own = endpoint.isEmpty() ? MediaContext.ENDPOINT_DEFAULT : endpoint;
+        final String own = endpoint.isEmpty() ? Key.SERVER_ENDPOINT.defaultText() : endpoint;
         final int port = port(own.substring(own.lastIndexOf(':') + 1));
         return port > MAX_PORT ? 0 : Math.max(port, 0);
     }

@@ -2,13 +2,13 @@ package io.stowage.tools.serve;
 
 import io.stowage.server.DurableFiles;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
 import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.MachineSecrets;
 import io.stowage.tools.members.MemberFiles;
 import io.stowage.tools.output.Json;

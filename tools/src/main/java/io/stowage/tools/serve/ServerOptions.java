@@ -1,8 +1,8 @@
 package io.stowage.tools.serve;
 
+import io.stowage.server.config.Key;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import java.util.EnumMap;
 import java.util.Map;

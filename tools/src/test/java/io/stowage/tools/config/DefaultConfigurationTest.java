@@ -3,6 +3,7 @@ package io.stowage.tools.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

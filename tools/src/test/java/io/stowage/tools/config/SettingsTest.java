@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.Key;
 import io.stowage.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;

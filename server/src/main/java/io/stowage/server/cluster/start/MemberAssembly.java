@@ -239,8 +239,12 @@ public final class MemberAssembly implements AutoCloseable {
                 first != null && LogReach.isEmpty(directory(CLUSTER))
                         ? FirstState.load(first, ctx.limits())
                         : new Engine(ctx.limits()));
-        final MemberJournal journal = joined.keep(
-                new MemberJournal(() -> ctx.journal().copy().errorHandler(errors), lock, errors, () -> journalFault));
+        // journal.sync is for the cluster's log, which has all that this journal has.
+        final MemberJournal journal = joined.keep(new MemberJournal(
+                () -> ctx.journal().copy().syncLevel(SyncLevel.PROCESS).errorHandler(errors),
+                lock,
+                errors,
+                () -> journalFault));
         joined.keep(() -> summarise(engine));
         joined.keep(ClusteredServiceContainer.launch(containerContext(engine, journal)));
         return joined.keep(ConsensusModule.launch(consensusContext(errors)));

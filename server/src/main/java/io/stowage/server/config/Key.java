@@ -1,19 +1,11 @@
-package io.stowage.tools.config;
+package io.stowage.server.config;
 
 import io.aeron.driver.ThreadingMode;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.MachineSettings;
-import io.stowage.server.MediaContext;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.UpgradePolicy;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.ElectionContext;
-import io.stowage.server.cluster.ReplicatedLogContext;
-import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.SyncLevel;
-import io.stowage.server.session.SessionContext;
-import io.stowage.server.snapshot.SnapshotSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,386 +13,279 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Every key of the configuration file: path, kind, default, and what it means. The file that {@code init} writes is made of it. */
+/**
+ * Every setting of the configuration file: its path, its kind and default, its range where it has one, and what it means. {@code stowage.conf},
+ * the environment variables and {@code stowage config describe} are made of this.
+ *
+ * <p>To add a setting, declare it in its section, and read it from {@link HostConfig} where it is used. What must hold between several
+ * settings is checked by the {@code conclude()} of the context that uses them.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // Defaults are numbers, texts and constants, and a range has no state.
 public enum Key {
-    /** Cluster that the directory must belong to. */
     SERVER_CLUSTER_ID(
             "server.cluster-id",
-            Kind.TEXT,
-            "",
+            text(""),
             "UUID of the cluster. A data directory of another cluster is refused. Empty: that of the directory; a new directory"
                     + " gets a new one."),
-    /** File with the secrets. */
     SERVER_SECRETS_FILE(
             "server.secrets-file",
-            Kind.TEXT,
-            "",
+            text(""),
             "File with the secrets of the roles, readable by its owner only; relative to the data directory. Empty: 'secrets' there,"
                     + " if it exists. Without secrets only clients on this machine are accepted."),
-    /** UDP endpoint. */
     SERVER_ENDPOINT(
             "server.endpoint",
-            Kind.TEXT,
-            MediaContext.ENDPOINT_DEFAULT,
+            text("localhost:" + Protocol.DEFAULT_PORT),
             "Where the server listens for UDP, beside shared memory. Empty: shared memory only. Port 0: any that is free."),
-    /** Port for datagrams. */
     SERVER_DATAGRAM_PORT(
             "server.datagram-port",
-            Kind.TEXT,
-            "next",
+            text("next"),
             "Port on which chunks speak in datagrams, on the host of endpoint: 'next' is the one after the endpoint's, 'none' leaves them their streams."
                     + " Members of a cluster take them on the port behind their five, or not at all."),
-    /** Idle strategy. */
     SERVER_IDLE(
             "server.idle",
-            Kind.TEXT,
-            lower(IdleStrategyKind.BACKOFF),
+            oneOf(IdleStrategyKind.BACKOFF),
             "What the server's threads do when there is nothing to do: " + names(IdleStrategyKind.values()) + "."),
-    /** Processors. */
     SERVER_CPUS(
             "server.cpus",
-            Kind.TEXT,
-            MachineSettings.SHARED.cpus(),
+            text(""),
             "CPUs that the loop's thread may run on, as \"3\" or \"2-3,6\"; best one of its own (isolcpus). Empty: any."),
-    /** Memory. */
     SERVER_LOCK_MEMORY(
             "server.lock-memory",
-            Kind.TRUTH,
-            Boolean.toString(MachineSettings.SHARED.lockMemory()),
+            truth(false),
             "Whether the engine's tables are kept from being swapped out. Needs a memlock limit that allows it."),
-    /** Ticks. */
     SERVER_TICK_INTERVAL(
             "server.tick-interval",
-            Kind.DURATION,
-            millis(StandaloneServer.Context.TICK_INTERVAL_MS_DEFAULT),
+            millis(1_000),
+            Range.positive("tickIntervalMs").inMillis(),
             "Time between the entries by which the log keeps time."),
-    /** Batch. */
     SERVER_MAX_BATCH_COMMANDS(
             "server.max-batch-commands",
-            Kind.COUNT,
-            Integer.toString(StandaloneServer.Context.MAX_BATCH_COMMANDS_DEFAULT),
+            count(1_024),
+            Range.positive("maxBatchCommands"),
             "Commands and queries that one turn of the loop takes at most."),
-    /** Longest command. */
     SERVER_MAX_COMMAND_BYTES(
-            "server.max-command-bytes",
-            Kind.SIZE,
-            size(StandaloneServer.Context.MAX_COMMAND_BYTES_DEFAULT),
-            "Longest command; a longer one is refused as malformed."),
-    /** Level of the rules. */
+            "server.max-command-bytes", smallSize(512 << 10), "Longest command; a longer one is refused as malformed."),
+
     UPGRADE_LEVEL(
             "upgrade.level",
-            Kind.TEXT,
-            lower(UpgradePolicy.AUTO),
+            oneOf(UpgradePolicy.AUTO),
             "What becomes of the level of the rules where an older version wrote the data: 'auto' raises it, 'hold' leaves it, so that the older"
                     + " program can be started again. In a cluster it rises once no member holds it."),
-    /** Admin port. */
+
     ADMIN_ENDPOINT(
             "admin.endpoint",
-            Kind.TEXT,
-            "localhost",
+            text("localhost"),
             "Where metrics, health and readiness are served over HTTP: HOST or HOST:PORT. Without a port it is the number of the server's own, which TCP has"
                     + " free. 'none': nowhere."),
-    /** Session timeout. */
+
     SESSION_TIMEOUT(
             "session.timeout",
-            Kind.DURATION,
-            nanos(SessionContext.SESSION_TIMEOUT_NS_DEFAULT),
+            millis(10_000),
+            Range.positive("sessionTimeoutNs"),
             "Silence after which a session is closed."),
-    /** Handshake timeout. */
     SESSION_HANDSHAKE_TIMEOUT(
             "session.handshake-timeout",
-            Kind.DURATION,
-            nanos(SessionContext.HANDSHAKE_TIMEOUT_NS_DEFAULT),
+            millis(5_000),
+            Range.positive("handshakeTimeoutNs"),
             "Time that a client has to connect its response channel and to answer the challenge."),
-    /** Session limit. */
     SESSION_MAX_SESSIONS(
-            "session.max-sessions",
-            Kind.COUNT,
-            Integer.toString(SessionContext.MAX_SESSIONS_DEFAULT),
-            "Sessions that may be open."),
-    /** Reply queue. */
+            "session.max-sessions", count(4_096), Range.positive("maxSessions"), "Sessions that may be open."),
     SESSION_REPLY_QUEUE_BYTES(
             "session.reply-queue-bytes",
-            Kind.SIZE,
-            size(SessionContext.REPLY_QUEUE_BYTES_DEFAULT),
+            smallSize(1 << 20),
+            Range.of(bytes -> bytes > 0 && bytes % 8 == 0, "replyQueueBytes must be a positive multiple of 8"),
             "What may wait for a slow client before its session is closed."),
-    /** Response terms. */
     SESSION_RESPONSE_TERM_BYTES(
             "session.response-term-bytes",
-            Kind.SIZE,
-            size(SessionContext.RESPONSE_TERM_BUFFER_LENGTH_DEFAULT),
+            smallSize(4 << 20),
+            Range.termLength("responseTermBufferLength"),
             "Term length of response channels, a power of two; the longest reply is an eighth of it."),
-    /** Response terms of chunks. */
     SESSION_CHUNK_RESPONSE_TERM_BYTES(
             "session.chunk-response-term-bytes",
-            Kind.SIZE,
-            size(SessionContext.CHUNK_RESPONSE_TERM_BUFFER_LENGTH_DEFAULT),
+            smallSize(64 << 10),
+            Range.termLength("chunkResponseTermBufferLength"),
             "The same for the channels of chunks, which are many and get short replies."),
-    /** Operator for others. */
     SESSION_OPERATOR_MAY_ACT_FOR_OTHERS(
             "session.operator-may-act-for-others",
-            Kind.TRUTH,
-            "true",
+            truth(true),
             "Whether an operator may send what extent managers and chunks send; 'stowage alloc' and 'scenario --connect' need it."),
-    /** Aeron directory. */
+
     MEDIA_AERON_DIRECTORY(
             "media.aeron-directory",
-            Kind.TEXT,
-            "",
+            text(""),
             "Directory of the media driver, best on a memory file system. Empty: one derived from the data directory."),
-    /** Embedded driver. */
     MEDIA_EMBEDDED_DRIVER(
             "media.embedded-driver",
-            Kind.TRUTH,
-            "true",
+            truth(true),
             "Whether the server brings its own media driver, or uses one that runs in aeron-directory."),
-    /** Driver threads. */
     MEDIA_THREADING(
             "media.threading",
-            Kind.TEXT,
-            lower(ThreadingMode.SHARED),
+            oneOf(ThreadingMode.SHARED),
             "Threads of the embedded driver: " + names(ThreadingMode.values()) + "."),
-    /** Terms. */
     MEDIA_TERM_BYTES(
             "media.term-bytes",
-            Kind.SIZE,
-            size(MediaContext.TERM_BUFFER_LENGTH_DEFAULT),
+            smallSize(4 << 20),
             "Term length of clients' publications at the embedded driver, a power of two; the longest command is an eighth of it."),
-    /** Liveness. */
     MEDIA_LIVENESS_TIMEOUT(
             "media.liveness-timeout",
-            Kind.DURATION,
-            nanos(MediaContext.LIVENESS_TIMEOUT_NS_DEFAULT),
+            millis(10_000),
+            Range.of(ns -> ns >= TimeUnit.SECONDS.toNanos(1), "livenessTimeoutNs must be at least a second"),
             "Silence after which the driver and its clients take each other for dead."),
-    /** Sync level. */
+
     JOURNAL_SYNC(
             "journal.sync",
-            Kind.TEXT,
-            lower(SyncLevel.PROCESS),
+            oneOf(SyncLevel.PROCESS),
             "What an acknowledged command survives: 'process' the death of the process, 'batch' a power loss too."),
-    /** Cycle length. */
     JOURNAL_CYCLE_BYTES(
-            "journal.cycle-bytes",
-            Kind.SIZE,
-            size(Journal.Context.CYCLE_BYTES_DEFAULT),
-            "Bytes of log after which another journal file begins."),
-    /** Block length. */
+            "journal.cycle-bytes", size(256L << 20), "Bytes of log after which another journal file begins."),
     JOURNAL_BLOCK_BYTES(
-            "journal.block-bytes",
-            Kind.SIZE,
-            size(Journal.Context.BLOCK_BYTES_DEFAULT),
-            "How much of a journal file is mapped at a time, a power of two."),
-    /** Batch length. */
-    JOURNAL_MAX_BATCH_BYTES(
-            "journal.max-batch-bytes",
-            Kind.SIZE,
-            size(Journal.Context.MAX_BATCH_BYTES_DEFAULT),
-            "Longest batch that is written at once."),
-    /** Reserve. */
+            "journal.block-bytes", size(64L << 20), "How much of a journal file is mapped at a time, a power of two."),
+    JOURNAL_MAX_BATCH_BYTES("journal.max-batch-bytes", smallSize(1 << 20), "Longest batch that is written at once."),
     JOURNAL_RESERVE_BYTES(
             "journal.reserve-bytes",
-            Kind.SIZE,
-            size(Journal.Context.RESERVE_BYTES_DEFAULT),
+            size(64L << 20),
             "How far ahead of the writer disk space is taken and brought into memory."),
-    /** Free space. */
     JOURNAL_MIN_FREE_BYTES(
             "journal.min-free-bytes",
-            Kind.SIZE,
-            size(Journal.Context.MIN_FREE_BYTES_DEFAULT),
+            size(256L << 20),
             "Free space below which commands are refused with BUSY, before the disk is full."),
-    /** Snapshot interval. */
+
     SNAPSHOT_INTERVAL_BYTES(
             "snapshot.interval-bytes",
-            Kind.SIZE,
-            size(SnapshotSettings.DEFAULT.intervalBytes()),
+            size(1L << 30),
             "Bytes of log from one snapshot to the next; one more at each stop. 0: the server makes none, and starts from the"
                     + " journal alone or from what 'stowage snapshot' made."),
-    /** Snapshots kept. */
-    SNAPSHOT_KEEP(
-            "snapshot.keep",
-            Kind.COUNT,
-            Integer.toString(SnapshotSettings.DEFAULT.keep()),
-            "Newest snapshots that stay."),
-    /** Log kept. */
+    SNAPSHOT_KEEP("snapshot.keep", count(3), "Newest snapshots that stay."),
     SNAPSHOT_JOURNAL_KEEP_BYTES(
             "snapshot.journal-keep-bytes",
-            Kind.SIZE,
-            size(SnapshotSettings.DEFAULT.journalKeepBytes()),
+            size(16L << 30),
             "Bytes of log that stay although every snapshot that is kept covers them; the rest is removed, file by file."
                     + " 'dump' reaches back as far as that, 'explain' and 'replay' as far as the oldest snapshot that is kept, or to the"
                     + " beginning while it is there."),
-    /** Time kept. */
     SNAPSHOT_JOURNAL_KEEP_TIME(
             "snapshot.journal-keep-time",
-            Kind.DURATION,
-            millis(SnapshotSettings.DEFAULT.journalKeepMs()),
+            millis(0),
             "How far the log stays to reach back from its newest entry, as in 7d, also where journal-keep-bytes alone would let it go."
                     + " 0s: its size alone decides."),
-    /** Nodes. */
-    LIMIT_NODES("limits.nodes", Kind.COUNT, Integer.toString(Limits.defaults().nodes()), "Nodes." + Limit.NOTE),
-    /** Domains. */
+
+    LIMIT_NODES("limits.nodes", count(Limits.defaults().nodes()), "Nodes." + Limit.NOTE),
     LIMIT_DOMAINS(
-            "limits.domains",
-            Kind.COUNT,
-            Integer.toString(Limits.defaults().domains()),
-            "Zones, racks and bricks together." + Limit.NOTE),
-    /** Pools. */
-    LIMIT_POOLS("limits.pools", Kind.COUNT, Integer.toString(Limits.defaults().pools()), "Storage pools." + Limit.NOTE),
-    /** Chunks. */
-    LIMIT_CHUNKS("limits.chunks", Kind.COUNT, Integer.toString(Limits.defaults().chunks()), "Chunks." + Limit.NOTE),
-    /** Extent managers. */
+            "limits.domains", count(Limits.defaults().domains()), "Zones, racks and bricks together." + Limit.NOTE),
+    LIMIT_POOLS("limits.pools", count(Limits.defaults().pools()), "Storage pools." + Limit.NOTE),
+    LIMIT_CHUNKS("limits.chunks", count(Limits.defaults().chunks()), "Chunks." + Limit.NOTE),
     LIMIT_EXTENT_MANAGERS(
             "limits.extent-managers",
-            Kind.COUNT,
-            Integer.toString(Limits.defaults().extentManagers()),
+            count(Limits.defaults().extentManagers()),
             "Extent managers. A server that stands alone has room for 1024 in a new directory unless this is told."
                     + Limit.NOTE),
-    /** Rows of reports. */
     LIMIT_SPACE_ROWS(
             "limits.space-rows",
-            Kind.COUNT,
-            Integer.toString(Limits.defaults().spaceRows()),
+            count(Limits.defaults().spaceRows()),
             "Rows of all reports: one for each extent manager, chunk and space class in use." + Limit.NOTE),
-    /** Rows of arriving reports. */
     LIMIT_STAGED_ROWS(
             "limits.staged-rows",
-            Kind.COUNT,
-            Integer.toString(Limits.defaults().stagedRows()),
+            count(Limits.defaults().stagedRows()),
             "Rows of all reports that arrive at the same time." + Limit.NOTE),
-    /** Rows of reservations. */
     LIMIT_RESERVATION_ROWS(
             "limits.reservation-rows",
-            Kind.COUNT,
-            Integer.toString(Limits.defaults().reservationRows()),
+            count(Limits.defaults().reservationRows()),
             "Rows of open reservations: one for each extent manager, space version, chunk and space class."
                     + Limit.NOTE),
-    /** Members. */
+
     CLUSTER_MEMBERS(
             "cluster.members",
-            Kind.TEXT,
-            "",
+            text(""),
             "Members of the cluster, the same text on each of them and for clients, as in 0=host0:5710,1=host1:5710,2=host2:5710. A"
                     + " member takes five UDP ports from the one that is named on. Empty: the server stands alone."),
-    /** Which member. */
     CLUSTER_MEMBER(
             "cluster.member",
-            Kind.TEXT,
-            "",
+            text(""),
             "Which of the members this data directory is: its number. Empty: 'stowage serve --member N' says it."),
-    /** Own node. */
     CLUSTER_NODE(
             "cluster.node",
-            Kind.TEXT,
-            "",
+            text(""),
             "Node on which this member stands, its name or id as 'stowage node list' shows them: a leader lets another member lead"
                     + " when its node enters maintenance. Empty: the node whose data IP is the address of this member."),
-    /** Comparison of states. */
     CLUSTER_HASH_INTERVAL_BYTES(
             "cluster.hash-interval-bytes",
-            Kind.SIZE,
-            size(ClusterMemberContext.HASH_INTERVAL_BYTES_DEFAULT),
+            size(64L << 20),
+            Range.of(bytes -> bytes == 0 || bytes >= 4_096, "hashIntervalBytes must be 0 or at least 4096"),
             "Bytes of log after which the members compare their states; a member that differs from a majority stops. The same on all"
                     + " members. 0: only when one of them begins to lead."),
-    /** Tap. */
     CLUSTER_JOURNAL(
             "cluster.journal",
-            Kind.TRUTH,
-            "true",
+            truth(true),
             "Whether a member writes what it applies into a journal of its own too, which 'stowage journal' and 'explain' read."),
-    /** Election timeout. */
     CLUSTER_ELECTION_TIMEOUT(
             "cluster.election-timeout",
-            Kind.DURATION,
-            nanos(ElectionContext.ELECTION_TIMEOUT_NS_DEFAULT),
+            millis(2_000),
             "Silence of the leader after which the others elect another one."),
-    /** Heartbeats. */
-    CLUSTER_HEARTBEAT_INTERVAL(
-            "cluster.heartbeat-interval",
-            Kind.DURATION,
-            nanos(ElectionContext.HEARTBEAT_INTERVAL_NS_DEFAULT),
-            "Time between the leader's signs of life."),
-    /** Candidates. */
+    CLUSTER_HEARTBEAT_INTERVAL("cluster.heartbeat-interval", millis(200), "Time between the leader's signs of life."),
     CLUSTER_CANDIDATE_TIMEOUT(
             "cluster.candidate-timeout",
-            Kind.DURATION,
-            nanos(ElectionContext.CANDIDATE_TIMEOUT_NS_DEFAULT),
+            millis(1_000),
             "How long a member that would lead waits for those it does not hear of, and then for votes."),
-    /** Start. */
     CLUSTER_STARTUP_CANVASS_TIMEOUT(
             "cluster.startup-canvass-timeout",
-            Kind.DURATION,
-            nanos(ElectionContext.STARTUP_CANVASS_TIMEOUT_NS_DEFAULT),
+            millis(60_000),
             "How long members that start wait for all others before a majority of them goes on alone."),
-    /** Log terms. */
     CLUSTER_LOG_TERM_BYTES(
             "cluster.log-term-bytes",
-            Kind.SIZE,
-            size(ReplicatedLogContext.TERM_LENGTH_DEFAULT),
+            smallSize(64 << 20),
+            Range.termLength("termLength of the log"),
             "Term length of the replicated log, a power of two; three are mapped. The longest command is an eighth of it."),
-    /** Log segments. */
     CLUSTER_LOG_SEGMENT_BYTES(
             "cluster.log-segment-bytes",
-            Kind.SIZE,
-            size(ReplicatedLogContext.SEGMENT_BYTES_DEFAULT),
+            smallSize(128 << 20),
             "Length of the archive's files of the log, a power of two, at least a term."),
-    /** Log kept. */
     CLUSTER_LOG_KEEP_BYTES(
             "cluster.log-keep-bytes",
-            Kind.SIZE,
-            size(ReplicatedLogContext.KEEP_BYTES_DEFAULT),
+            size(1L << 30),
+            Range.of(bytes -> bytes >= 0, "keepBytes of the log must be 0 or more"),
             "Bytes of the replicated log that stay although every snapshot that is kept (snapshot.keep) covers them; the rest is"
                     + " removed, file by file. A member that was away while more came than that needs 'stowage cluster"
                     + " replace-member'."),
-    /** Server of the commands. */
+
     CLIENT_CONNECT(
             "client.connect",
-            Kind.TEXT,
-            "",
+            text(""),
             "Server that the commands speak to: HOST:PORT, ipc, or the members of a cluster as in"
                     + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT. Empty: that of the data directory if it runs, else"
                     + " localhost."),
-    /** Data IP. */
+
     AGENT_DATA_IP(
             "agent.data-ip",
-            Kind.TEXT,
-            "",
+            text(""),
             "Data IP of this node. Empty: the address of the default route, kept from the first start on."),
-    /** Node name. */
-    AGENT_NODE_NAME("agent.node-name", Kind.TEXT, "", "Name of this node for people. Empty: the host name."),
-    /** Zone. */
-    AGENT_ZONE("agent.zone", Kind.TEXT, "zone-1", "Zone in which this node stands."),
-    /** Rack. */
-    AGENT_RACK("agent.rack", Kind.TEXT, "rack-1", "Rack in which this node stands."),
-    /** Brick. */
-    AGENT_BRICK("agent.brick", Kind.TEXT, "", "Chassis in which this node stands. Empty: none."),
-    /** Pool. */
-    AGENT_POOL("agent.pool", Kind.TEXT, "", "Storage pool of this node's chunks. Empty: the default pool."),
-    /** Chunks. */
-    AGENT_CHUNKS("agent.chunks", Kind.COUNT, "3", "Chunks on this node, where chunk-directories does not name them."),
-    /** Directories. */
+    AGENT_NODE_NAME("agent.node-name", text(""), "Name of this node for people. Empty: the host name."),
+    AGENT_ZONE("agent.zone", text("zone-1"), "Zone in which this node stands."),
+    AGENT_RACK("agent.rack", text("rack-1"), "Rack in which this node stands."),
+    AGENT_BRICK("agent.brick", text(""), "Chassis in which this node stands. Empty: none."),
+    AGENT_POOL("agent.pool", text(""), "Storage pool of this node's chunks. Empty: the default pool."),
+    AGENT_CHUNKS("agent.chunks", count(3), "Chunks on this node, where chunk-directories does not name them."),
     AGENT_CHUNK_DIRECTORIES(
             "agent.chunk-directories",
-            Kind.LIST,
-            "[]",
+            emptyList(),
             "Directories of the chunks, one each. Empty: folders on this machine's real file systems."),
-    /** First port. */
-    AGENT_FIRST_PORT("agent.first-port", Kind.COUNT, "10201", "Port of the first chunk; the others follow."),
-    /** Keepalive. */
+    AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others follow."),
     AGENT_KEEP_ALIVE_INTERVAL(
             "agent.keep-alive-interval",
-            Kind.DURATION,
-            "2s",
+            millis(2_000),
             "Time from one measurement and keepalive to the next; well below CHUNK_SESSION_TIMEOUT_MS of the cluster.");
 
     private final String path;
-    private final Kind kind;
-    private final String defaultText;
+    private final Default preset;
+    private final Range range;
     private final String meaning;
 
-    Key(final String path, final Kind kind, final String defaultText, final String meaning) {
+    Key(final String path, final Default preset, final String meaning) {
+        this(path, preset, Range.ANY, meaning);
+    }
+
+    Key(final String path, final Default preset, final Range range, final String meaning) {
         this.path = path;
-        this.kind = kind;
-        this.defaultText = defaultText;
+        this.preset = preset;
+        this.range = range;
         this.meaning = meaning;
     }
 
@@ -428,19 +313,50 @@ public enum Key {
         private Limit() {}
     }
 
+    /** A value, and how it is written in the file. Small: the setting's numbers must fit 32 bits. */
+    private record Default(Kind kind, boolean isSmall, Object value, String text) {}
+
     /** Where it stands in the file: as in {@code server.endpoint}. */
     public String path() {
         return path;
     }
 
+    /** The first part of its path: as in {@code server}. */
+    public String section() {
+        return path.substring(0, path.indexOf('.'));
+    }
+
     /** What its value is. */
     public Kind kind() {
-        return kind;
+        return preset.kind;
+    }
+
+    /** Whether its numbers must fit 32 bits. */
+    public boolean isSmall() {
+        return preset.isSmall;
+    }
+
+    /** The constants of which its text names one; none where any text will do. */
+    public Enum<?>[] choices() {
+        return preset.value instanceof Enum<?> one ? one.getDeclaringClass().getEnumConstants() : new Enum<?>[0];
     }
 
     /** Its value where nobody says another: as it stands in the file, without quotes. */
     public String defaultText() {
-        return defaultText;
+        return preset.text;
+    }
+
+    /** The default of a count, of a size in bytes, or of a time in nanoseconds. */
+    public long defaultNumber() {
+        return (Long) preset.value;
+    }
+
+    Object defaultValue() {
+        return preset.value;
+    }
+
+    Range range() {
+        return range;
     }
 
     /** What it means. */
@@ -467,25 +383,62 @@ public enum Key {
         return Stream.of(values()).filter(key -> key.path.equals(path)).findFirst();
     }
 
+    /** The keys of a section, in the order of the file. */
+    public static List<Key> ofSection(final String section) {
+        return Stream.of(values()).filter(key -> key.section().equals(section)).toList();
+    }
+
+    /** The keys of servers and members; the others are those of commands and agents. */
+    public static List<Key> ofHosts() {
+        return Stream.of(values())
+                .filter(key -> !List.of("client", "agent").contains(key.section()))
+                .toList();
+    }
+
+    private static Default text(final String value) {
+        return new Default(Kind.TEXT, false, value, value);
+    }
+
+    private static Default oneOf(final Enum<?> value) {
+        return new Default(Kind.TEXT, false, value, lower(value));
+    }
+
+    private static Default truth(final boolean value) {
+        return new Default(Kind.TRUTH, false, value, Boolean.toString(value));
+    }
+
+    private static Default count(final int value) {
+        return new Default(Kind.COUNT, true, (long) value, Integer.toString(value));
+    }
+
+    private static Default size(final long bytes) {
+        final String text = bytes % (1 << 20) == 0
+                ? (bytes >> 20) + "MiB"
+                : bytes % (1 << 10) == 0 ? (bytes >> 10) + "KiB" : bytes + "B";
+        return new Default(Kind.SIZE, false, bytes, text);
+    }
+
+    private static Default smallSize(final int bytes) {
+        return new Default(Kind.SIZE, true, (long) bytes, size(bytes).text);
+    }
+
+    private static Default millis(final long ms) {
+        return new Default(
+                Kind.DURATION,
+                false,
+                TimeUnit.MILLISECONDS.toNanos(ms),
+                ms % 1_000 == 0 ? ms / 1_000 + "s" : ms + "ms");
+    }
+
+    private static Default emptyList() {
+        return new Default(Kind.LIST, false, List.of(), "[]");
+    }
+
     private static String lower(final Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
     private static String names(final Enum<?>... values) {
         return Stream.of(values).map(Key::lower).collect(Collectors.joining(", "));
-    }
-
-    private static String size(final long bytes) {
-        return bytes % (1 << 20) == 0
-                ? (bytes >> 20) + "MiB"
-                : bytes % (1 << 10) == 0 ? (bytes >> 10) + "KiB" : bytes + "B";
-    }
-
-    private static String millis(final long ms) {
-        return ms % 1_000 == 0 ? ms / 1_000 + "s" : ms + "ms";
-    }
-
-    private static String nanos(final long ns) {
-        return millis(TimeUnit.NANOSECONDS.toMillis(ns));
     }
 }

@@ -1,0 +1,137 @@
+package io.stowage.server.config;
+
+import io.stowage.engine.Limits;
+import io.stowage.server.ServerException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The value of each {@link Key} for one host: its default unless another was set. Changed by one thread until it is concluded, and read by
+ * any afterwards. Reading a single value allocates nothing.
+ */
+public final class HostConfig {
+    private final Map<Key, Object> values = new EnumMap<>(Key.class);
+    private boolean isConcluded;
+
+    /** The same values, open to changes again. */
+    public HostConfig copy() {
+        final HostConfig copy = new HostConfig();
+        copy.values.putAll(values);
+        return copy;
+    }
+
+    /** Sets a count, a size in bytes, or a time in nanoseconds. */
+    public HostConfig set(final Key key, final long value) {
+        return put(key, value);
+    }
+
+    public HostConfig set(final Key key, final boolean value) {
+        return put(key, value);
+    }
+
+    public HostConfig set(final Key key, final String value) {
+        return put(key, value);
+    }
+
+    public HostConfig set(final Key key, final Enum<?> value) {
+        return put(key, value);
+    }
+
+    /** A count, a size in bytes, or a time in nanoseconds. */
+    public long number(final Key key) {
+        return (Long) value(key);
+    }
+
+    /** A count, or a size that is declared small. */
+    public int smallNumber(final Key key) {
+        return Math.toIntExact(number(key));
+    }
+
+    public long millis(final Key key) {
+        return TimeUnit.NANOSECONDS.toMillis(number(key));
+    }
+
+    public boolean isTrue(final Key key) {
+        return (Boolean) value(key);
+    }
+
+    public String text(final Key key) {
+        return (String) value(key);
+    }
+
+    public <E extends Enum<E>> E choice(final Key key, final Class<E> type) {
+        return type.cast(value(key));
+    }
+
+    /**
+     * The keys {@code limits.*} together.
+     *
+     * @throws IllegalArgumentException if no engine can be made of them.
+     */
+    public Limits limits() {
+        return new Limits(
+                smallNumber(Key.LIMIT_NODES),
+                smallNumber(Key.LIMIT_DOMAINS),
+                smallNumber(Key.LIMIT_POOLS),
+                smallNumber(Key.LIMIT_CHUNKS),
+                smallNumber(Key.LIMIT_EXTENT_MANAGERS),
+                smallNumber(Key.LIMIT_SPACE_ROWS),
+                smallNumber(Key.LIMIT_STAGED_ROWS),
+                smallNumber(Key.LIMIT_RESERVATION_ROWS));
+    }
+
+    public HostConfig limits(final Limits limits) {
+        return set(Key.LIMIT_NODES, limits.nodes())
+                .set(Key.LIMIT_DOMAINS, limits.domains())
+                .set(Key.LIMIT_POOLS, limits.pools())
+                .set(Key.LIMIT_CHUNKS, limits.chunks())
+                .set(Key.LIMIT_EXTENT_MANAGERS, limits.extentManagers())
+                .set(Key.LIMIT_SPACE_ROWS, limits.spaceRows())
+                .set(Key.LIMIT_STAGED_ROWS, limits.stagedRows())
+                .set(Key.LIMIT_RESERVATION_ROWS, limits.reservationRows());
+    }
+
+    /**
+     * Ends the time of changes.
+     *
+     * @throws ServerException if a number is outside the range of its key.
+     */
+    public void conclude() {
+        requireNotConcluded();
+        isConcluded = true;
+        values.forEach((key, value) -> {
+            if (value instanceof Long number) {
+                key.range().check(number);
+            }
+        });
+    }
+
+    /** A setting may be changed before the launch only. */
+    public void requireNotConcluded() {
+        if (isConcluded) {
+            throw new IllegalStateException("the context was concluded already: use one for each launch");
+        }
+    }
+
+    private Object value(final Key key) {
+        return Objects.requireNonNullElse(values.get(key), key.defaultValue());
+    }
+
+    private HostConfig put(final Key key, final Object value) {
+        requireNotConcluded();
+        if (value.getClass() != key.defaultValue().getClass()) {
+            throw new IllegalArgumentException(
+                    key.path() + " takes a value like " + key.defaultValue() + ", not " + value);
+        }
+        values.put(key, value);
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return Key.ofHosts().stream().map(key -> key.path() + '=' + value(key)).collect(Collectors.joining(", "));
+    }
+}

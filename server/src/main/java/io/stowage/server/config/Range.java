@@ -1,0 +1,41 @@
+package io.stowage.server.config;
+
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.stowage.server.ServerException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+
+/** The numbers that a setting takes, whatever the other settings are. */
+@FunctionalInterface
+interface Range {
+    Range ANY = value -> {};
+
+    /** Throws a {@link ServerException} for a value outside. */
+    void check(long value);
+
+    /** The complaint is followed by the value. */
+    static Range of(final LongPredicate isInside, final String complaint) {
+        return value -> {
+            if (!isInside.test(value)) {
+                throw new ServerException(complaint + ": " + value);
+            }
+        };
+    }
+
+    static Range positive(final String name) {
+        return of(value -> value > 0, name + " must be positive");
+    }
+
+    static Range termLength(final String name) {
+        return of(
+                value -> Long.bitCount(value) == 1
+                        && value >= LogBufferDescriptor.TERM_MIN_LENGTH
+                        && value <= LogBufferDescriptor.TERM_MAX_LENGTH,
+                name + " must be a power of two from 64 KiB to 1 GiB");
+    }
+
+    /** For a time that is used in whole milliseconds. */
+    default Range inMillis() {
+        return ns -> check(TimeUnit.NANOSECONDS.toMillis(ns));
+    }
+}
