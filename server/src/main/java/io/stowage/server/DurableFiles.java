@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import io.stowage.codecs.wire.TextReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,6 +47,13 @@ public final class DurableFiles {
         write(unfinished, text, StandardOpenOption.CREATE);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         forceName(file);
+    }
+
+    /** As {@link #replace}, unless the file says the same already. */
+    static void keep(final Path file, final CharSequence text) throws IOException {
+        if (!Files.exists(file) || !TextReader.read(file).contentEquals(text)) {
+            replace(file, text);
+        }
     }
 
     /**

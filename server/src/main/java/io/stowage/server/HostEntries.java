@@ -1,6 +1,5 @@
 package io.stowage.server;
 
-import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.ingress.QuietRequests;
 import io.stowage.server.ingress.RequestBatch;
 import org.agrona.collections.LongArrayList;
@@ -23,8 +22,8 @@ final class HostEntries {
         add(batch, frames.startAfresh(firstNewChunk, ems));
     }
 
-    void addRaiseLevel(final RequestBatch batch, final int level) {
-        add(batch, frames.raiseLevel(level, RulesLevel.release(level)));
+    void addRaiseLevel(final RequestBatch batch, final int level, final int release) {
+        add(batch, frames.raiseLevel(level, release));
     }
 
     void addRaiseChunkIds(final RequestBatch batch, final long firstNewChunk) {

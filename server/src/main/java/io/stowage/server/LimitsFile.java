@@ -68,10 +68,7 @@ public final class LimitsFile {
                 "# What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.\n");
         KEYS.forEach(key -> text.append(key.path() + " = " + config.number(key) + '\n'));
         try {
-            if (Files.exists(file) && TextReader.read(file).contentEquals(text)) {
-                return;
-            }
-            DurableFiles.replace(file, text);
+            DurableFiles.keep(file, text);
         } catch (final IOException e) {
             throw new ServerException(
                     "the file " + file + " cannot be written (" + e.getMessage()

@@ -12,8 +12,6 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -37,7 +35,11 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
             final LoopMeter meter,
             final HostEntries entries,
             final ReplayProgress progress) {
-        requireNothingLost(ctx, journal);
+        final String cut = journal.recovery().message();
+        if (cut != null) {
+            LOGGER.warn("{}", cut);
+        }
+        HostDirectory.requireNothingLost(ctx.directory(), journal);
         final long changed = settleOldLimits(ctx, journal);
         final Engine engine = restore(ctx);
         boolean isOpen = false;
@@ -49,11 +51,10 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                                 + LimitsFile.of(ctx.directory()));
             }
             replay(ctx, journal, engine, progress);
-            requireEmptyForStartAfresh(ctx, engine);
+            HostDirectory.requireSound(ctx, engine);
             final UUID clusterId = clusterOf(ctx, engine);
             final long high = clusterId.getMostSignificantBits();
             final long low = clusterId.getLeastSignificantBits();
-            requireSpace(ctx);
             final JournalAppender appender = journal.appender();
             final CommandLog log =
                     new CommandLog(appender, engine, meter, ctx.journal().minFreeBytes());
@@ -66,13 +67,11 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                     entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
                 }
             }
-            journal.lock().level(engine.level());
-            if (ctx.upgradePolicy() == UpgradePolicy.AUTO && engine.level() < RulesLevel.NEWEST) {
-                journal.lock().level(RulesLevel.NEWEST);
-                entries.addRaiseLevel(batch, RulesLevel.NEWEST);
-            }
+            final RulesUpgrade upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
+            upgrade.markLoaded();
+            final int level = upgrade.raiseAlone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
-            final boolean canRaiseIds = ctx.upgradePolicy() == UpgradePolicy.AUTO || engine.level() >= RulesLevel.V0_3;
+            final boolean canRaiseIds = level >= RulesLevel.V0_3;
             if (isCopy && canRaiseIds) {
                 LOGGER.info(
                         "{} is a copy: chunks that joined since it was made keep their ids, and new ones begin above them",
@@ -125,35 +124,6 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
         return end;
     }
 
-    private static void requireNothingLost(final StandaloneServer.Context ctx, final Journal journal) {
-        final String cut = journal.recovery().message();
-        if (cut != null) {
-            LOGGER.warn("{}", cut);
-        }
-        if (journal.lostSinceClose()) {
-            throw new ServerException("the journal in " + ctx.directory() + " ends at position "
-                    + journal.recovery().position()
-                    + " but was longer when it was closed: acknowledged commands are missing; restore its files from a"
-                    + " backup, or remove the file journal.mark there to go on without them");
-        }
-    }
-
-    /** A mapped file that finds no block takes the process down, and the first batch of a run is written before anything is reserved. */
-    private static void requireSpace(final StandaloneServer.Context ctx) {
-        final long free;
-        try {
-            free = Files.getFileStore(ctx.directory()).getUsableSpace();
-        } catch (final IOException e) {
-            throw new ServerException(
-                    "the free space of " + ctx.directory() + " cannot be read (" + e + "); check the file system", e);
-        }
-        if (free < ctx.journal().minFreeBytes()) {
-            throw new ServerException("the disk of " + ctx.directory() + " has " + free + " bytes free, and "
-                    + ctx.journal().minFreeBytes()
-                    + " are needed to start (journal.min-free-bytes): make room and start again; nothing was changed");
-        }
-    }
-
     private static Engine restore(final StandaloneServer.Context ctx) {
         final SnapshotStore store = new SnapshotStore(ctx.directory());
         store.deleteUnfinished();
@@ -181,11 +151,6 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                         TimeUnit.NANOSECONDS.toMillis(ctx.nanoClock().nanoTime() - startNs));
             }
         }
-        if (engine.position() > 0 && !engine.isStarted()) {
-            throw new ServerException("the journal in " + ctx.directory()
-                    + " does not begin with the start of a cluster; it is of another program, or its beginning is missing:"
-                    + " restore it from a backup");
-        }
     }
 
     private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {
@@ -199,25 +164,12 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                 : firstNewChunk(ctx, engine);
     }
 
-    private static void requireEmptyForStartAfresh(final StandaloneServer.Context ctx, final Engine engine) {
-        if (engine.isStarted() && ctx.startAfresh().length > 0) {
-            throw new ServerException("the directory " + ctx.directory()
-                    + " has a state already and cannot be started afresh: start the server without that, or choose an empty"
-                    + " directory");
-        }
-    }
-
     private static UUID clusterOf(final StandaloneServer.Context ctx, final Engine engine) {
+        if (engine.isStarted()) {
+            return new UUID(engine.clusterHigh(), engine.clusterLow());
+        }
         final UUID wanted = ctx.clusterId();
-        if (!engine.isStarted()) {
-            return wanted != null ? wanted : newCluster(ctx);
-        }
-        final UUID found = new UUID(engine.clusterHigh(), engine.clusterLow());
-        if (wanted != null && !wanted.equals(found)) {
-            throw new ServerException("the directory " + ctx.directory() + " is of cluster " + found + ", not of "
-                    + wanted + "; choose the directory of that cluster, or correct the configured cluster");
-        }
-        return found;
+        return wanted != null ? wanted : newCluster(ctx);
     }
 
     /** A random UUID, version 4, from the configured source. */

@@ -15,6 +15,7 @@ import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.ingress.QuietRequests;
 import io.stowage.server.ingress.RequestAdapter;
 import io.stowage.server.journal.Journal;
+import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
@@ -80,9 +81,8 @@ final class ServerAssembly implements AutoCloseable {
                 ? null
                 : configured.reachableWith(ctx.sessions().secrets());
         final ErrorRelay errors = new ErrorRelay(ctx.errorHandler());
-        // The directory's lock comes first: nothing else may be touched in a directory of another server.
-        this.journal = opened.keep(Journal.open(ctx.journal().errorHandler(errors)));
-        DirectoryOwner.requireServer(ctx.directory());
+        final JournalDirectoryLock lock = HostDirectory.open(ctx, opened);
+        this.journal = opened.keep(Journal.open(ctx.journal().lock(lock).errorHandler(errors)));
         errors.log(opened.keep(ServerErrorLog.open(ctx.directory(), ctx.epochClock())));
 
         this.admin = AdminServer.open(ctx.admin(), status);

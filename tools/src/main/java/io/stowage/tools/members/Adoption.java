@@ -2,8 +2,8 @@ package io.stowage.tools.members;
 
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.server.DirectoryOwner;
 import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -122,8 +122,8 @@ final class Adoption {
     }
 
     private void requireState() {
-        final boolean isOfMembers = DirectoryOwner.hasClusterState(from);
-        if (!isOfMembers && !DirectoryOwner.hasServerState(from)) {
+        final boolean isOfMembers = HostDirectory.hasClusterState(from);
+        if (!isOfMembers && !HostDirectory.hasServerState(from)) {
             throw new ToolException(from
                     + " holds no state: name the data directory of a server or of a member, or a backup, by --from");
         }
@@ -153,7 +153,7 @@ final class Adoption {
                 isOwned ? JournalDirectoryLock.acquire(from, SystemEpochClock.INSTANCE) : null;
         try (lock) {
             final Path prepared = OwnerOnly.createFolder(work.resolve(PREPARED));
-            final Path server = DirectoryOwner.hasClusterState(from) ? serverOf(work.resolve("merged")) : from;
+            final Path server = HostDirectory.hasClusterState(from) ? serverOf(work.resolve("merged")) : from;
             final Limits limits = limits(server);
             final String result;
             if (members == null) {
@@ -167,11 +167,11 @@ final class Adoption {
                 writeServer(prepared, result.lines().findFirst().orElseThrow(), limits);
             } else {
                 // Nobody knows whether the folder of a member was the newest one.
-                final boolean isCopy = lock == null || lock.isCopy() || DirectoryOwner.hasClusterState(from);
+                final boolean isCopy = lock == null || lock.isCopy() || HostDirectory.hasClusterState(from);
                 result = startMembers(work, prepared, server, limits, members, isCopy);
             }
             if (isOwned) {
-                DirectoryOwner.giveAway(from, "to " + to);
+                HostDirectory.giveAway(from, "to " + to);
             }
             DurableFiles.write(work.resolve(RESULT), result, StandardOpenOption.CREATE_NEW);
         }

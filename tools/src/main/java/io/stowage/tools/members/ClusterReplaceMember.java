@@ -5,11 +5,11 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.MemberList;
 import io.stowage.client.blocking.MemberRow;
 import io.stowage.codecs.Role;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
-import io.stowage.server.cluster.start.MemberNumberFile;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.tools.Stowage;
@@ -153,7 +153,7 @@ final class ClusterReplaceMember implements Runnable {
             holdings = copy.holdings();
         }
         keep(list, unfinished);
-        MemberNumberFile.keep(directory, number);
+        HostDirectory.keepMemberNumber(directory, number);
         moveInto(directory, unfinished);
         return holdings;
     }

@@ -3,8 +3,8 @@ package io.stowage.tools.transfer;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.DirectoryOwner;
 import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.config.Key;
 import io.stowage.sim.scenario.ScenarioException;
@@ -78,7 +78,7 @@ public final class Import implements Runnable {
     @Override
     public void run() {
         final Path path = directory.create();
-        if (DirectoryOwner.hasServerState(path) || DirectoryOwner.hasClusterState(path)) {
+        if (HostDirectory.hasServerState(path) || HostDirectory.hasClusterState(path)) {
             throw new ToolException(path + " holds a state already; choose an empty directory with --dir");
         }
         final Settings settings = Settings.load(

@@ -7,9 +7,9 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
 import io.stowage.server.ServerException;
-import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * Holds this member's state against the others'. The hash of the state is taken by each member at the same positions, with the first entry
  * of each term and where a multiple of the interval is crossed, and told to all through the log. A member that finds another hash than a majority has a state that is not
  * the log's: it stops, and leaves a mark. A member that has joined has all compare at the next entry. With its hash each tells to which level of the rules it agrees;
- * once all agree to a higher one, the leader has it raised. Belongs to the service's thread.
+ * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.RulesUpgrade}). Belongs to the service's thread.
  */
 public final class StateHashes {
     /** Odd, so that no two positions become the same number. */
@@ -30,6 +30,10 @@ public final class StateHashes {
     private static final long JOINED = 0;
 
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberStateHashDecoder.class);
+
+    private static final String ADVICE_WITHOUT_MAJORITY =
+            "all members stop, and no state is better than the others: keep the folders of all, find the cause with 'stowage journal"
+                    + " diff --other', and begin all members with one of them ('The majority is lost' in docs/cluster.md)";
 
     private final ClusterMemberContext ctx;
     private final StateHashPublisher hashPublisher;
@@ -98,7 +102,7 @@ public final class StateHashes {
     }
 
     private int agreedLevel() {
-        return ctx.upgradePolicy() == UpgradePolicy.HOLD ? engine.level() : RulesLevel.NEWEST;
+        return ctx.upgradePolicy().agreedLevel(engine.level());
     }
 
     /** A {@code MemberStateHash}, which the screen has let through. */
@@ -181,7 +185,7 @@ public final class StateHashes {
             }
             case DIFFERS ->
                 throw stop(
-                        DivergenceMark.ADVICE,
+                        HostDirectory.DIVERGED_ADVICE,
                         "the state of this member is not that of the majority at position " + position
                                 + " of the log (its hash is " + Long.toHexString(votes.ownHash()) + ", theirs "
                                 + Long.toHexString(votes.majorityHash()) + ")");
@@ -197,14 +201,14 @@ public final class StateHashes {
             }
             case SCATTERED ->
                 throw stop(
-                        DivergenceMark.ADVICE_WITHOUT_MAJORITY,
+                        ADVICE_WITHOUT_MAJORITY,
                         "no majority of the members has the same state at position " + position
                                 + " of the log (the hash of this member is " + Long.toHexString(votes.ownHash()) + ")");
         }
     }
 
     private ServerException stop(final String advice, final String what) {
-        DivergenceMark.leave(ctx.directory(), what + "; " + advice);
+        HostDirectory.markDiverged(ctx.directory(), what + "; " + advice);
         return new ServerException(what + "; " + advice);
     }
 }

@@ -146,9 +146,9 @@ public final class MemberJournal implements AutoCloseable {
         return opened;
     }
 
-    /** Notes by which rules the log is decided, before an entry says so. */
-    void level(final int level) {
-        lock.level(level);
+    /** On the member's directory, which it holds with or without a journal. */
+    JournalDirectoryLock lock() {
+        return lock;
     }
 
     /**

@@ -21,13 +21,12 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.server.HostEntryFrames;
 import io.stowage.server.LoopMeter;
 import io.stowage.server.MachineSetup;
 import io.stowage.server.NewChunkIds;
+import io.stowage.server.RulesUpgrade;
 import io.stowage.server.ServerException;
-import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;
@@ -68,6 +67,7 @@ public final class StowageService implements ClusteredService {
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberJournal journal;
+    private final RulesUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
     private final MemberFigures figures;
@@ -96,6 +96,7 @@ public final class StowageService implements ClusteredService {
         this.ctx = ctx;
         this.engine = engine;
         this.journal = journal;
+        this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
         this.failure = host.failure();
         this.figures = host.figures();
@@ -138,7 +139,7 @@ public final class StowageService implements ClusteredService {
             if (ctx.isJournalOn()) {
                 journal.open(engine.position());
             }
-            journal.level(engine.level());
+            upgrade.markLoaded();
             coordinator().begin();
             if (isFirstState) {
                 // Of the server before: numbers of the cluster's own sessions must not be taken for them.
@@ -427,14 +428,8 @@ public final class StowageService implements ClusteredService {
                     messageHeader.blockLength());
             return;
         }
-        final int release = (int) raise.release();
         final int level = raise.level();
-        if (level > RulesLevel.NEWEST) {
-            throw new UnknownLevelException(level, release);
-        }
-        if (level > engine.level()) {
-            journal.level(level);
-            apply(timestamp, hostFrames.raiseLevel(level, release));
+        if (upgrade.raise(level, (int) raise.release(), raiseEntry(timestamp))) {
             LOGGER.info("member {}: level {} of the rules is in force", ctx.memberId(), level);
         }
         if (replies().isLeading()) {
@@ -442,15 +437,13 @@ public final class StowageService implements ClusteredService {
         }
     }
 
+    private RulesUpgrade.Entry raiseEntry(final long timestamp) {
+        return (level, release) -> apply(timestamp, hostFrames.raiseLevel(level, release));
+    }
+
     /** Not from the log: this member is alone, and all others begin with the snapshot that it takes next. */
     private void raiseChunkIds() {
-        if (ctx.upgradePolicy() == UpgradePolicy.AUTO && engine.level() < RulesLevel.NEWEST) {
-            journal.level(RulesLevel.NEWEST);
-            apply(
-                    engine.timestampMs(),
-                    hostFrames.raiseLevel(RulesLevel.NEWEST, RulesLevel.release(RulesLevel.NEWEST)));
-        }
-        if (engine.level() >= RulesLevel.V0_3) {
+        if (upgrade.raiseAlone(raiseEntry(engine.timestampMs())) >= RulesLevel.V0_3) {
             final long first = NewChunkIds.first(
                     engine, ctx.journal().epochClock().time(), ctx.sessions().random());
             apply(engine.timestampMs(), hostFrames.raiseChunkIds(first));

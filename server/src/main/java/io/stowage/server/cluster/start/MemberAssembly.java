@@ -14,9 +14,9 @@ import io.stowage.codecs.wire.DriverTime;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.server.DirectoryOwner;
 import io.stowage.server.EmbeddedDriver;
 import io.stowage.server.ErrorRelay;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.ResourceStack;
@@ -29,7 +29,6 @@ import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.server.cluster.agreement.DivergenceMark;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
 import io.stowage.server.cluster.datagram.MemberDoor;
 import io.stowage.server.cluster.leadership.HandOver;
@@ -74,12 +73,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Puts a member together, in the order in which things may fail cheaply (directory, media driver, archive, service, consensus
  * module) and takes it apart in the opposite order, whether the start succeeded or not.
- *
- * <pre>
- *   DIR/journal, DIR/snapshots, DIR/journal.lock, ...   as a standalone server has them
- *   DIR/cluster                                         what Aeron's consensus module remembers
- *   DIR/archive                                         recordings: the log and its snapshots
- * </pre>
  *
  * <p>Mark files lie beside the media driver's files, whose owner is known to be gone when this process holds the directory's lock: a
  * member that was killed can start at once.
@@ -130,14 +123,8 @@ public final class MemberAssembly implements AutoCloseable {
         this.ctx = ctx;
         this.opened = opened;
         this.errors = new ErrorRelay(ctx.errorHandler());
-        // The directory's lock comes first: nothing else may be touched in a directory of another process.
-        this.lock = opened.keep(
-                JournalDirectoryLock.acquire(ctx.directory(), ctx.journal().epochClock()));
+        this.lock = HostDirectory.open(ctx, opened);
         this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::isArchiveOpenToReaders);
-        DirectoryOwner.requireMember(ctx.directory());
-        requireCluster(lock);
-        MemberNumberFile.require(ctx.directory(), ctx.memberId());
-        DivergenceMark.requireNone(ctx.directory());
         final MemberNames names = new MemberNames(ctx.members(), MemberListFile.read(ctx.directory()));
         final MoveWatch moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
         errors.log(
@@ -169,7 +156,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.core = opened.keep(new MemberCore(this::launch));
         core.join();
         status.waitsFor(this::obstacle);
-        MemberNumberFile.keep(ctx.directory(), ctx.memberId());
+        HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
         keepLimits();
         logStart();
         opened.keep(
@@ -422,17 +409,6 @@ public final class MemberAssembly implements AutoCloseable {
 
     private File markFiles() {
         return Path.of(ctx.media().aeronDirectoryName(), MARK_DIRECTORY).toFile();
-    }
-
-    private void requireCluster(final JournalDirectoryLock lock) {
-        final UUID found = new UUID(lock.mark().clusterHigh(), lock.mark().clusterLow());
-        if (found.equals(new UUID(0, 0))) {
-            lock.cluster(
-                    ctx.clusterId().getMostSignificantBits(), ctx.clusterId().getLeastSignificantBits());
-        } else if (!found.equals(ctx.clusterId())) {
-            throw new ServerException("the directory " + ctx.directory() + " is of cluster " + found + ", not of "
-                    + ctx.clusterId() + "; choose the directory of that cluster, or correct the configured cluster");
-        }
     }
 
     private void onUnreachable(final ServerException why) {

@@ -1,26 +1,27 @@
-package io.stowage.server.cluster.start;
+package io.stowage.server;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.server.ServerException;
+import io.stowage.server.cluster.ClusterMemberContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MemberNumberFileTest {
+class HostDirectoryTest {
     @TempDir
     private Path directory;
 
     @Test
     void shouldRefuseWhatAnotherMemberRemembers() throws IOException {
         Files.createDirectory(directory.resolve("cluster"));
-        MemberNumberFile.keep(directory, 1);
+        HostDirectory.keepMemberNumber(directory, 1);
 
-        assertThatCode(() -> MemberNumberFile.require(directory, 1)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> MemberNumberFile.require(directory, 2))
+        assertThatCode(() -> openAsMember(1)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> openAsMember(2))
                 .isInstanceOf(ServerException.class)
                 .hasMessageContaining("belongs to member 1, not to member 2")
                 .hasMessageContaining("give member 2 a directory of its own");
@@ -28,13 +29,13 @@ class MemberNumberFileTest {
 
     @Test
     void shouldTakeADirectoryThatWasEmptied() throws IOException {
-        MemberNumberFile.keep(directory, 1);
+        HostDirectory.keepMemberNumber(directory, 1);
 
-        assertThatCode(() -> MemberNumberFile.require(directory, 2)).doesNotThrowAnyException();
-        MemberNumberFile.keep(directory, 2);
+        assertThatCode(() -> openAsMember(2)).doesNotThrowAnyException();
+        HostDirectory.keepMemberNumber(directory, 2);
 
         Files.createDirectory(directory.resolve("archive"));
-        assertThatThrownBy(() -> MemberNumberFile.require(directory, 1))
+        assertThatThrownBy(() -> openAsMember(1))
                 .isInstanceOf(ServerException.class)
                 .hasMessageContaining("belongs to member 2, not to member 1");
     }
@@ -43,6 +44,20 @@ class MemberNumberFileTest {
     void shouldTakeADirectoryOfAnEarlierVersion() throws IOException {
         Files.createDirectory(directory.resolve("cluster"));
 
-        assertThatCode(() -> MemberNumberFile.require(directory, 2)).doesNotThrowAnyException();
+        assertThatCode(() -> openAsMember(2)).doesNotThrowAnyException();
+    }
+
+    private void openAsMember(final int member) {
+        final ResourceStack opened = new ResourceStack();
+        try {
+            HostDirectory.open(
+                    new ClusterMemberContext()
+                            .directory(directory)
+                            .clusterId(new UUID(1, 2))
+                            .memberId(member),
+                    opened);
+        } finally {
+            opened.closeAll(null);
+        }
     }
 }
