@@ -48,7 +48,7 @@ public final class HostDirectory {
      * @throws ServerException                            if the host must not go on with it; the message names the way.
      * @throws io.stowage.server.journal.JournalException if it is in use, cannot be written, or is of a newer release.
      */
-    public static JournalDirectoryLock open(final HostContext<?> ctx, final ResourceStack opened) {
+    static JournalDirectoryLock open(final HostContext<?> ctx, final ResourceStack opened) {
         final Path directory = ctx.directory();
         // The lock comes first: nothing else may be touched in a directory of another process.
         final JournalDirectoryLock lock = opened.keep(

@@ -4,6 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.admin.HostStatus;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
@@ -14,6 +15,7 @@ import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,17 +26,16 @@ import org.slf4j.LoggerFactory;
  * @param engine    with the state of the journal; to be closed.
  * @param log       for what comes next.
  * @param batch     that the loop fills.
+ * @param entries   what the host itself has to write next.
+ * @param meter     times the batches of the log.
  * @param clusterId of the directory.
  */
-record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID clusterId) {
+record RecoveredState(
+        Engine engine, CommandLog log, RequestBatch batch, HostEntries entries, LoopMeter meter, UUID clusterId) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
 
-    static RecoveredState open(
-            final StandaloneServer.Context ctx,
-            final Journal journal,
-            final LoopMeter meter,
-            final HostEntries entries,
-            final ReplayProgress progress) {
+    static RecoveredState open(final StandaloneServer.Context ctx, final Journal journal, final HostStatus status) {
+        final ReplayProgress progress = toldProgress(journal, status);
         final String cut = journal.recovery().message();
         if (cut != null) {
             LOGGER.warn("{}", cut);
@@ -56,6 +57,8 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
             final long high = clusterId.getMostSignificantBits();
             final long low = clusterId.getLeastSignificantBits();
             final JournalAppender appender = journal.appender();
+            final HostEntries entries = new HostEntries();
+            final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
             final CommandLog log =
                     new CommandLog(appender, engine, meter, ctx.journal().minFreeBytes());
             final RequestBatch batch =
@@ -95,7 +98,7 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
             }
             LimitsFile.keep(ctx.directory(), ctx.limits());
             isOpen = true;
-            return new RecoveredState(engine, log, batch, clusterId);
+            return new RecoveredState(engine, log, batch, entries, meter, clusterId);
         } finally {
             if (!isOpen) {
                 engine.close();
@@ -122,6 +125,13 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                     .forEach(LOGGER::warn);
         }
         return end;
+    }
+
+    private static ReplayProgress toldProgress(final Journal journal, final HostStatus status) {
+        final AtomicLong replayed = new AtomicLong();
+        final long end = journal.recovery().position();
+        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes are");
+        return (entries, position, timestampMs) -> replayed.set(position);
     }
 
     private static Engine restore(final StandaloneServer.Context ctx) {

@@ -42,6 +42,14 @@ final class ServerAgent implements Agent {
     /** Where a subscription's frames go. */
     record Ingress(Subscription subscription, RequestAdapter adapter) {}
 
+    /** Where requests come from, and where replies go. Without datagrams where no port is open for them. */
+    record Clients(
+            List<Ingress> ingresses,
+            @Nullable DatagramAdapter datagrams,
+            SessionSupervisor supervisor,
+            QuietRequests quiet,
+            ReplyPublisher replies) {}
+
     private final Aeron aeron;
     private final AgentInvoker aeronInvoker;
     private final @Nullable AgentInvoker driverInvoker;
@@ -80,39 +88,30 @@ final class ServerAgent implements Agent {
             final StandaloneServer.Context ctx,
             final Aeron aeron,
             final @Nullable AgentInvoker driverInvoker,
-            final List<Ingress> ingresses,
-            final @Nullable DatagramAdapter datagrams,
-            final SessionSupervisor supervisor,
-            final RequestBatch batch,
-            final CommandLog log,
-            final StateQueries stateQueries,
-            final LoopMeter meter,
-            final MachineSetup machine,
-            final HostEntries hostEntries,
-            final QuietRequests quiet,
-            final ReplyPublisher replies,
-            final ServerCounters counters,
-            final LongSupplier errorCount) {
+            final Host host,
+            final RecoveredState state,
+            final Clients clients,
+            final ServerCounters counters) {
         this.aeron = aeron;
         this.aeronInvoker = aeron.conductorAgentInvoker();
         this.driverInvoker = driverInvoker;
         this.nanoClock = ctx.nanoClock();
         this.idleStrategy = ctx.idleStrategySupplier().get();
         this.tickIntervalNs = TimeUnit.MILLISECONDS.toNanos(ctx.tickIntervalMs());
-        this.ingresses = ingresses;
-        this.datagrams = datagrams;
-        this.supervisor = supervisor;
-        this.batch = batch;
-        this.log = log;
-        this.stateQueries = stateQueries;
-        this.meter = meter;
-        this.machine = machine;
+        this.ingresses = clients.ingresses();
+        this.datagrams = clients.datagrams();
+        this.supervisor = clients.supervisor();
+        this.batch = state.batch();
+        this.log = state.log();
+        this.stateQueries = host.status().queries();
+        this.meter = state.meter();
+        this.machine = new MachineSetup(ctx.machine());
         this.fragmentLimit = ctx.maxBatchCommands();
-        this.hostEntries = hostEntries;
-        this.quiet = quiet;
-        this.replies = replies;
+        this.hostEntries = state.entries();
+        this.quiet = clients.quiet();
+        this.replies = clients.replies();
         this.counters = counters;
-        this.errorCount = errorCount;
+        this.errorCount = host.errors()::count;
         this.terminationHook = ctx.terminationHook();
     }
 

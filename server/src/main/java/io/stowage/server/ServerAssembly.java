@@ -6,7 +6,6 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Engine;
-import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.datagram.DatagramDoor;
@@ -19,24 +18,19 @@ import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
-import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.Origin;
-import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.session.SessionAdapter;
 import io.stowage.server.session.SessionEvents;
 import io.stowage.server.session.SessionSupervisor;
 import io.stowage.server.session.SessionTable;
 import io.stowage.server.snapshot.SnapshotException;
-import io.stowage.server.snapshot.SnapshotSchedule;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
@@ -46,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a server together, in the order in which things may fail cheaply (port, directory, state, media driver, sessions, thread)
- * and takes it apart in the opposite order, whether the start succeeded or not.
+ * Puts a server together on a {@link Host}, in the order in which things may fail cheaply: port, directory, state, media driver, sessions,
+ * thread. Its entries come from its own loop, and it answers them all.
  */
 final class ServerAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServerAssembly.class);
@@ -56,9 +50,7 @@ final class ServerAssembly implements AutoCloseable {
     private static final int THREAD_CLOSE_TIMEOUT_MS = 60_000;
 
     private final StandaloneServer.Context ctx;
-    private final ResourceStack opened;
-    private final HostStatus status = new HostStatus();
-    private final @Nullable AdminServer admin;
+    private final Host host;
     private final Journal journal;
     private final RecoveredState state;
     private final ServerCounters counters;
@@ -66,11 +58,10 @@ final class ServerAssembly implements AutoCloseable {
     private final @Nullable DatagramDoor datagramDoor;
     private final ServerAgent agent;
     private final @Nullable AgentInvoker invoker;
-    private volatile @Nullable ServerSummary summary;
 
-    private ServerAssembly(final StandaloneServer.Context ctx, final ResourceStack opened) {
+    ServerAssembly(final StandaloneServer.Context ctx, final Host host) {
         this.ctx = ctx;
-        this.opened = opened;
+        this.host = host;
         final UdpEndpoint configured = ctx.media().endpoint().isEmpty()
                 ? null
                 : UdpEndpoint.parse(ctx.media().endpoint());
@@ -80,27 +71,20 @@ final class ServerAssembly implements AutoCloseable {
         final UdpEndpoint udp = configured == null
                 ? null
                 : configured.reachableWith(ctx.sessions().secrets());
-        final ErrorRelay errors = new ErrorRelay(ctx.errorHandler());
-        final JournalDirectoryLock lock = HostDirectory.open(ctx, opened);
-        this.journal = opened.keep(Journal.open(ctx.journal().lock(lock).errorHandler(errors)));
-        errors.log(opened.keep(ServerErrorLog.open(ctx.directory(), ctx.epochClock())));
-
-        this.admin = AdminServer.open(ctx.admin(), status);
-        if (admin != null) {
-            opened.keep(admin);
-        }
-        final HostEntries hostEntries = new HostEntries();
-        final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
-        this.state = RecoveredState.open(ctx, journal, meter, hostEntries, toldProgress());
-        opened.keep(state.engine());
-        final MachineSetup machine = new MachineSetup(ctx.machine());
-        machine.lockMemory(state.engine());
+        final ErrorRelay errors = host.errors();
+        final HostStatus status = host.status();
+        final JournalDirectoryLock lock = host.openDirectory();
+        this.journal = host.keep(Journal.open(ctx.journal().lock(lock).errorHandler(errors)));
+        host.openMonitoring();
+        this.state = RecoveredState.open(ctx, journal, status);
+        host.keep(state.engine());
+        new MachineSetup(ctx.machine()).lockMemory(state.engine());
 
         final EmbeddedDriver driver = ctx.media().useEmbeddedDriver()
-                ? opened.keep(EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, settings -> settings))
+                ? host.keep(EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, settings -> settings))
                 : null;
         final AgentInvoker driverInvoker = driver == null ? null : driver.invoker();
-        final Aeron aeron = opened.keep(connect(ctx, driverInvoker, errors));
+        final Aeron aeron = host.keep(connect(ctx, driverInvoker, errors));
 
         this.counters = new ServerCounters(aeron);
         status.counters(counters);
@@ -114,7 +98,7 @@ final class ServerAssembly implements AutoCloseable {
                 ctx.sessions(),
                 table,
                 new SessionEvents(high, low, ctx.maxCommandBytes(), engine::position),
-                new SessionRecorder(hostEntries, counters),
+                new SessionRecorder(state.entries(), counters),
                 errors);
         final SessionAdapter sessions = new SessionAdapter(high, low, ctx.sessions(), table, supervisor);
         final Authorisation authorisation = new Authorisation(ctx.sessions().operatorMayActForOthers());
@@ -139,91 +123,38 @@ final class ServerAssembly implements AutoCloseable {
             ingresses.add(new ServerAgent.Ingress(subscribe(aeron, channel, adapter, udp), adapter));
         }
         this.endpoint = udp == null ? null : resolve(ctx, aeron, driverInvoker, udp, ingresses.getLast());
-        this.agent = new ServerAgent(
-                ctx,
-                aeron,
-                driverInvoker,
-                ingresses,
-                datagrams == null
-                        ? null
-                        : new DatagramAdapter(
-                                datagrams,
-                                authorisation,
-                                high,
-                                low,
-                                ctx.maxCommandBytes(),
-                                state.batch(),
-                                state.log(),
-                                quiet),
-                supervisor,
-                state.batch(),
-                state.log(),
-                status.queries(),
-                meter,
-                machine,
-                hostEntries,
-                quiet,
-                replies,
-                counters,
-                errors::count);
-        final Path secretsFile = ctx.sessions().secretsFile();
-        if (secretsFile != null) {
-            opened.keep(SecretsWatch.start(secretsFile, ctx.sessions()::renewSecrets));
-        }
+        final DatagramAdapter datagramAdapter = datagrams == null
+                ? null
+                : new DatagramAdapter(
+                        datagrams, authorisation, high, low, ctx.maxCommandBytes(), state.batch(), state.log(), quiet);
+        final ServerAgent.Clients clients =
+                new ServerAgent.Clients(ingresses, datagramAdapter, supervisor, quiet, replies);
+        this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);
+        host.watchSecrets();
         this.invoker = ctx.useAgentInvoker() ? new AgentInvoker(errors, null, agent) : null;
         this.datagramDoor = datagrams == null || udp == null
                 ? null
                 : openDoor(ctx, udp, high, low, datagrams, table, counters, errors);
         if (datagramDoor != null) {
-            opened.keep(datagramDoor);
+            host.keep(datagramDoor);
         }
         logStart(udp);
-        // Closed after the schedule, for a last snapshot and one at hand may be of the same position and so the same
-        // file.
-        opened.keep(this::summarise);
-        if (ctx.snapshots().isOn()) {
-            opened.keep(SnapshotSchedule.start(
-                    ctx.directory(),
-                    ctx.limits(),
-                    ctx.snapshots(),
-                    () -> counters.get(ServerCounter.JOURNAL_POSITION),
-                    errors,
-                    failure -> {
-                        journal.giveUp();
-                        agent.end(failure);
-                    }));
-        }
+        // Closed after the schedule, whose snapshot may be of the same position as the last, and so the same file.
+        host.keep(this::summarise);
+        host.scheduleSnapshots(this::journalPosition, failure -> {
+            journal.giveUp();
+            agent.end(failure);
+        });
         run(errors);
         status.endedBy(agent::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::obstacle);
     }
 
-    private ReplayProgress toldProgress() {
-        final AtomicLong replayed = new AtomicLong();
-        final long end = journal.recovery().position();
-        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes are");
-        return (entries, position, timestampMs) -> replayed.set(position);
-    }
-
     private String obstacle() {
         return counters.get(ServerCounter.DISK_FULL) == 0
                 ? ""
                 : "free space on the journal's disk: commands are refused until there is some";
-    }
-
-    static ServerAssembly start(final StandaloneServer.Context ctx) {
-        final ResourceStack opened = new ResourceStack();
-        try {
-            return new ServerAssembly(ctx, opened);
-        } catch (final RuntimeException | Error e) {
-            opened.closeAll(e);
-            throw e;
-        }
-    }
-
-    StandaloneServer.Context context() {
-        return ctx;
     }
 
     UUID clusterId() {
@@ -233,12 +164,6 @@ final class ServerAssembly implements AutoCloseable {
     @Nullable
     String endpoint() {
         return endpoint;
-    }
-
-    /** Where metrics and readiness are served; null: nowhere. */
-    @Nullable
-    String adminUrl() {
-        return admin == null ? null : admin.url();
     }
 
     /** Port on which chunks speak in datagrams; -1 where none is open. */
@@ -264,36 +189,19 @@ final class ServerAssembly implements AutoCloseable {
         return invoker;
     }
 
-    @Nullable
-    ServerSummary summary() {
-        return summary;
-    }
-
     @Override
-    public synchronized void close() {
-        if (opened.isEmpty()) {
-            return;
-        }
-        status.leadsWhen(() -> false);
-        status.waitsFor(() -> "another start: it stops");
-        final Throwable failed = opened.closeAll(null);
-        LOGGER.info("stopped: {}", summary);
-        switch (failed) {
-            case null -> {}
-            case RuntimeException e -> throw e;
-            case Error e -> throw e;
-            default -> throw new ServerException("the server did not stop cleanly: " + failed.getMessage(), failed);
-        }
+    public void close() {
+        host.close("server", () -> LOGGER.info("stopped: {}", host.summary()));
     }
 
     private void run(final ErrorHandler errors) {
         if (invoker != null) {
-            opened.keep(invoker);
+            host.keep(invoker);
             invoker.start();
         } else {
             final AgentRunner runner =
                     new AgentRunner(ctx.idleStrategySupplier().get(), errors, null, agent);
-            opened.keep(() -> runner.close(
+            host.keep(() -> runner.close(
                     THREAD_CLOSE_TIMEOUT_MS,
                     thread -> LOGGER.error("thread {} takes more than a minute to stop", thread.getName())));
             AgentRunner.startOnThread(runner);
@@ -302,7 +210,7 @@ final class ServerAssembly implements AutoCloseable {
 
     private void summarise() {
         final Engine engine = state.engine();
-        summary = new ServerSummary(engine.position(), engine.commands(), engine.stateHash());
+        host.summarise(engine);
         if (ctx.snapshots().isOn() && agent.failure() == null) {
             saveLast(engine);
         }
@@ -332,9 +240,7 @@ final class ServerAssembly implements AutoCloseable {
                 ctx.directory(),
                 ctx.media().aeronDirectoryName(),
                 endpoint == null ? "" : " and UDP " + endpoint);
-        LOGGER.debug("{}", ctx);
-        SystemLimits.read().warnings(ctx.sessions()).forEach(LOGGER::warn);
-        OwnerOnly.warnings(ctx.directory()).forEach(LOGGER::warn);
+        host.logSetup(LOGGER);
         if (udp != null && !udp.isLoopback()) {
             LOGGER.warn(UdpEndpoint.OPEN_NETWORK);
         }

@@ -24,10 +24,14 @@ import org.jspecify.annotations.Nullable;
  * here may be called from any thread unless they say otherwise.
  */
 public final class StandaloneServer implements AutoCloseable {
+    private final Context context;
+    private final Host host;
     private final ServerAssembly assembly;
 
-    private StandaloneServer(final ServerAssembly assembly) {
-        this.assembly = assembly;
+    private StandaloneServer(final Context context, final Host host) {
+        this.context = context;
+        this.host = host;
+        this.assembly = new ServerAssembly(context, host);
     }
 
     /**
@@ -39,12 +43,12 @@ public final class StandaloneServer implements AutoCloseable {
      * @throws io.stowage.server.journal.JournalException the same, for the journal and its directory.
      */
     public static StandaloneServer launch(final Context context) {
-        return new StandaloneServer(ServerAssembly.start(context.conclude()));
+        return Host.start(context.conclude(), host -> new StandaloneServer(context, host));
     }
 
     /** The settings of this server. */
     public Context context() {
-        return assembly.context();
+        return context;
     }
 
     /** The cluster that this server is, fixed or generated at its first start. */
@@ -68,7 +72,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where metrics, health and readiness are served: as in {@code http://localhost:5707}; null: nowhere. */
     public @Nullable String adminUrl() {
-        return assembly.adminUrl();
+        return host.adminUrl();
     }
 
     /** How long the log is: position of the newest entry, bytes; a moment old. */
@@ -78,7 +82,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where clients of this machine find the media driver. */
     public String aeronDirectoryName() {
-        return assembly.context().media().aeronDirectoryName();
+        return context.media().aeronDirectoryName();
     }
 
     /**
@@ -106,7 +110,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where it stood when it stopped: the summary; null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
-        return assembly.summary();
+        return host.summary();
     }
 
     /**

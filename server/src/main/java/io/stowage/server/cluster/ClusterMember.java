@@ -118,7 +118,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Where metrics, health and readiness are served: as in {@code http://localhost:5710}; null: nowhere. */
     public @Nullable String adminUrl() {
-        return assembly.adminUrl();
+        return assembly.host().adminUrl();
     }
 
     /** Where clients of this machine find the media driver. */
@@ -128,7 +128,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Where it stood when it stopped: the summary; null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
-        return assembly.summary();
+        return assembly.host().summary();
     }
 
     /** Leaves the cluster, whose other members go on without it, and gives everything back: journal, directory, media driver. */

@@ -16,16 +16,13 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.EmbeddedDriver;
 import io.stowage.server.ErrorRelay;
+import io.stowage.server.Host;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
-import io.stowage.server.OwnerOnly;
 import io.stowage.server.ResourceStack;
 import io.stowage.server.ServerErrorLog;
 import io.stowage.server.ServerException;
-import io.stowage.server.ServerSummary;
-import io.stowage.server.SystemLimits;
 import io.stowage.server.UdpEndpoint;
-import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -55,9 +52,7 @@ import io.stowage.server.cluster.session.MemberCredentials;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.SyncLevel;
-import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.session.SessionShares;
-import io.stowage.server.snapshot.SnapshotSchedule;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.File;
 import java.nio.file.Path;
@@ -71,8 +66,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a member together, in the order in which things may fail cheaply (directory, media driver, archive, service, consensus
- * module) and takes it apart in the opposite order, whether the start succeeded or not.
+ * Puts a member together on a {@link Host}, in the order in which things may fail cheaply: directory, media driver, archive, service,
+ * consensus module. Its entries come from the cluster's log, and it answers only while it leads.
  *
  * <p>Mark files lie beside the media driver's files, whose owner is known to be gone when this process holds the directory's lock: a
  * member that was killed can start at once.
@@ -103,74 +98,62 @@ public final class MemberAssembly implements AutoCloseable {
     private static final String MARK_DIRECTORY = "marks";
 
     private final ClusterMemberContext ctx;
-    private final ResourceStack opened;
+    private final Host host;
     private final ErrorRelay errors;
     private final JournalDirectoryLock lock;
     private final ArchiveAccess archiveAccess;
-    private final HostStatus status = new HostStatus();
-    private final @Nullable AdminServer admin;
     private final MemberFailure failure = new MemberFailure();
     private final MemberFigures figures = new MemberFigures();
-    private final MemberHost host;
+    private final MemberHost shared;
     private final MemberCore core;
     private volatile boolean hasEnded;
-    private volatile boolean isClosing;
-    private volatile @Nullable ServerSummary summary;
     private volatile @Nullable String movedTo;
     private volatile @Nullable JournalFailedException journalFault;
 
-    private MemberAssembly(final ClusterMemberContext ctx, final ResourceStack opened) {
+    private MemberAssembly(final ClusterMemberContext ctx, final Host host) {
         this.ctx = ctx;
-        this.opened = opened;
-        this.errors = new ErrorRelay(ctx.errorHandler());
-        this.lock = HostDirectory.open(ctx, opened);
+        this.host = host;
+        this.errors = host.errors();
+        this.lock = host.openDirectory();
         this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::isArchiveOpenToReaders);
         final MemberNames names = new MemberNames(ctx.members(), MemberListFile.read(ctx.directory()));
         final MoveWatch moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
-        errors.log(
-                opened.keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
+        final HostStatus status = host.status();
         status.cluster(ctx.clusterId());
         status.endedBy(failure::cause);
         status.leadsWhen(this::isLeader);
-        this.admin = AdminServer.open(ctx.admin(), status);
-        if (admin != null) {
-            opened.keep(admin);
-        }
+        host.openMonitoring();
         new SnapshotStore(ctx.directory()).deleteUnfinished();
 
-        opened.keep(
-                EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, settings -> settings.nameResolver(names)));
+        host.keep(EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, settings -> settings.nameResolver(names)));
         ArchiveEnds.mend(directory("archive"));
-        opened.keep(Archive.launch(archiveContext(errors)));
+        host.keep(Archive.launch(archiveContext(errors)));
         final long logEnd = LogReach.requireWhole(this::ownArchive, directory(CLUSTER), ctx);
-        this.host = new MemberHost(
+        this.shared = new MemberHost(
                 failure,
                 figures,
                 new HandOver(),
                 new MaintenanceWatch(ctx.node(), names.address(ctx.memberId())),
                 names,
-                opened.keep(StateHashPublisher.start(ctx, names)),
+                host.keep(StateHashPublisher.start(ctx, names)),
                 openDoor(names),
                 status,
                 errors);
-        this.core = opened.keep(new MemberCore(this::launch));
+        this.core = host.keep(new MemberCore(this::launch));
         core.join();
         status.waitsFor(this::obstacle);
         HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
         keepLimits();
         logStart();
-        opened.keep(
-                HandOverHost.start(ctx, directory(CLUSTER), host.handOver(), core, failure::stop, this::onTerminated));
-        opened.keep(moves.start());
-        final Path secretsFile = ctx.sessions().secretsFile();
-        if (secretsFile != null) {
-            opened.keep(SecretsWatch.start(secretsFile, ctx.sessions()::renewSecrets));
-        }
-        opened.keep(LogReach.start(ctx, this::ownArchive, logEnd, this::onUnreachable));
-        opened.keep(LogRetention.start(
+        host.keep(HandOverHost.start(
+                ctx, directory(CLUSTER), shared.handOver(), core, failure::stop, this::onTerminated));
+        host.keep(moves.start());
+        host.watchSecrets();
+        host.keep(LogReach.start(ctx, this::ownArchive, logEnd, this::onUnreachable));
+        host.keep(LogRetention.start(
                 ctx, this::ownArchive, directory(CLUSTER), this::snapshotCount, this::isLeader, errors));
         if (ctx.snapshots().isOn()) {
-            opened.keep(ClusterSnapshotSchedule.start(
+            host.keep(ClusterSnapshotSchedule.start(
                     ctx.snapshots().intervalBytes(),
                     directory("archive").toPath(),
                     figures::logPosition,
@@ -179,15 +162,9 @@ public final class MemberAssembly implements AutoCloseable {
                     this::takeSnapshot,
                     errors));
         }
-        if (ctx.isJournalOn() && ctx.snapshots().isOn()) {
+        if (ctx.isJournalOn()) {
             // The cluster's log has all that this journal has: the member goes on.
-            opened.keep(SnapshotSchedule.start(
-                    ctx.directory(),
-                    ctx.limits(),
-                    ctx.snapshots(),
-                    figures::position,
-                    errors,
-                    fault -> journalFault = fault));
+            host.scheduleSnapshots(figures::position, fault -> journalFault = fault);
         }
     }
 
@@ -206,7 +183,7 @@ public final class MemberAssembly implements AutoCloseable {
 
     private @Nullable MemberDoor openDoor(final MemberNames names) {
         final MemberDoor door = MemberDoor.open(ctx, names.address(ctx.memberId()), figures::position, errors);
-        return door == null ? null : opened.keep(door);
+        return door == null ? null : host.keep(door);
     }
 
     /** The cluster's own snapshot is where the new ones begin to count, and this member keeps its copy. */
@@ -232,21 +209,16 @@ public final class MemberAssembly implements AutoCloseable {
                 lock,
                 errors,
                 () -> journalFault));
-        joined.keep(() -> summarise(engine));
+        joined.keep(() -> host.summarise(engine));
         joined.keep(ClusteredServiceContainer.launch(containerContext(engine, journal)));
         return joined.keep(ConsensusModule.launch(consensusContext(errors)));
     }
 
     public static MemberAssembly start(final ClusterMemberContext ctx) {
-        final ResourceStack opened = new ResourceStack();
         try {
-            return new MemberAssembly(ctx, opened);
+            return Host.start(ctx, host -> new MemberAssembly(ctx, host));
         } catch (final AeronException e) {
-            opened.closeAll(e);
             throw StartFailure.of(ctx.memberId(), e);
-        } catch (final RuntimeException | Error e) {
-            opened.closeAll(e);
-            throw e;
         }
     }
 
@@ -254,10 +226,8 @@ public final class MemberAssembly implements AutoCloseable {
         return ctx;
     }
 
-    /** Where metrics and readiness are served; null: nowhere. */
-    @Nullable
-    public String adminUrl() {
-        return admin == null ? null : admin.url();
+    public Host host() {
+        return host;
     }
 
     public MemberFigures figures() {
@@ -265,7 +235,7 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     public boolean isRunning() {
-        return !hasEnded && !isClosing && failure.cause() == null;
+        return !hasEnded && !host.isClosing() && failure.cause() == null;
     }
 
     @Nullable
@@ -294,26 +264,9 @@ public final class MemberAssembly implements AutoCloseable {
         return movedTo;
     }
 
-    @Nullable
-    public ServerSummary summary() {
-        return summary;
-    }
-
     @Override
-    public synchronized void close() {
-        if (opened.isEmpty()) {
-            return;
-        }
-        isClosing = true;
-        status.waitsFor(() -> "another start: it stops");
-        final Throwable failed = opened.closeAll(null);
-        LOGGER.info("member {} stopped: {}", ctx.memberId(), summary);
-        switch (failed) {
-            case null -> {}
-            case RuntimeException e -> throw e;
-            case Error e -> throw e;
-            default -> throw new ServerException("the member did not stop cleanly: " + failed.getMessage(), failed);
-        }
+    public void close() {
+        host.close("member", () -> LOGGER.info("member {} stopped: {}", ctx.memberId(), host.summary()));
     }
 
     private AeronArchive.Context ownArchive() {
@@ -356,7 +309,7 @@ public final class MemberAssembly implements AutoCloseable {
                 .clusterDir(directory(CLUSTER))
                 .markFileDir(markFiles())
                 .archiveContext(ownArchive().controlResponseStreamId(SERVICE_ARCHIVE_STREAM))
-                .clusteredService(new StowageService(ctx, engine, journal, host))
+                .clusteredService(new StowageService(ctx, engine, journal, shared))
                 .isRespondingService(false)
                 .appVersion(RULES_VERSION)
                 .idleStrategySupplier(ctx.idleStrategySupplier())
@@ -416,31 +369,28 @@ public final class MemberAssembly implements AutoCloseable {
         onTerminated();
     }
 
-    private void onMoved(final String host) {
-        movedTo = host;
+    private void onMoved(final String machine) {
+        movedTo = machine;
+        end();
+    }
+
+    private void end() {
         hasEnded = true;
-        if (!isClosing) {
+        if (!host.isClosing()) {
             ctx.terminationHook().run();
         }
     }
 
     /** A member that leaves to come back ends its agents too, which is no end. */
     private void onTerminated() {
-        if (core.isIn() && failure.cause() == null && movedTo == null && !isClosing) {
+        if (core.isIn() && failure.cause() == null && movedTo == null && !host.isClosing()) {
             failure.stop(new ServerException("Aeron Cluster ended this member by itself: it stood still for longer than"
                     + " media.liveness-timeout, or its archive or disk failed; its log and " + ServerErrorLog.FILE
                     + " tell which. Start it again"));
         }
         if (core.isIn() || failure.cause() != null) {
-            hasEnded = true;
-            if (!isClosing) {
-                ctx.terminationHook().run();
-            }
+            end();
         }
-    }
-
-    private void summarise(final Engine engine) {
-        summary = new ServerSummary(engine.position(), engine.commands(), engine.stateHash());
     }
 
     private void logStart() {
@@ -455,9 +405,7 @@ public final class MemberAssembly implements AutoCloseable {
                 "member {} waits up to {} ms for all other members to start, then goes on with a majority",
                 ctx.memberId(),
                 TimeUnit.NANOSECONDS.toMillis(ctx.elections().startupCanvassTimeoutNs()));
-        LOGGER.debug("{}", ctx);
-        SystemLimits.read().warnings(ctx.sessions()).forEach(LOGGER::warn);
-        OwnerOnly.warnings(ctx.directory()).forEach(LOGGER::warn);
+        host.logSetup(LOGGER);
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
                     "no secrets are configured: whoever can use this machine is accepted in any role; run 'stowage init'"
