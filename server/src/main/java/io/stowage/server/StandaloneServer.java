@@ -283,6 +283,8 @@ public final class StandaloneServer implements AutoCloseable {
                             + limits().extentManagers());
             journal().epochClock(epochClock);
             checkCommandLength(longestCommandOfBatch(), "a batch of the journal");
+            // Now, so that a wrong setting of the journal leaves the directory untouched.
+            journal().copy().conclude();
             return this;
         }
 

@@ -76,6 +76,16 @@ class ServerSettingsTest {
     }
 
     @Test
+    void shouldLeaveTheDirectoryUntouchedWhereASettingOfTheJournalIsWrong() {
+        final StandaloneServer.Context ctx = context().endpoint("");
+        ctx.journal().blockBytes(3 << 20);
+
+        assertThatThrownBy(() -> StandaloneServer.launch(ctx))
+                .hasMessage("blockBytes must be a power of two of at least 65536: 3145728");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void shouldRefuseAHostThatIsNotThisMachine() {
         assertThatThrownBy(() -> StandaloneServer.launch(context().endpoint("192.0.2.1:5707")))
                 .isInstanceOf(ServerException.class)
