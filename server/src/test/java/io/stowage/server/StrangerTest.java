@@ -248,7 +248,7 @@ class StrangerTest {
                     taken.add(templateId);
                 }
             }
-            assertThat(taken).containsExactly(20, 24, 32, 34);
+            assertThat(taken).containsExactly(20, 24, 32, 34, 35);
         }
     }
 }
