@@ -92,13 +92,6 @@ public final class CpuSet {
         return cpu >= 0 && cpus.get(cpu);
     }
 
-    /** Whether all of another set's CPUs are in this one: true if none is missing. */
-    public boolean containsAll(final CpuSet other) {
-        final BitSet missing = other.bits();
-        missing.andNot(cpus);
-        return missing.isEmpty();
-    }
-
     /** How many CPUs are in the set. */
     public int count() {
         return cpus.cardinality();

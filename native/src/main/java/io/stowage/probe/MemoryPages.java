@@ -17,15 +17,6 @@ public final class MemoryPages {
     }
 
     /**
-     * Ends {@link #lock}; locks do not nest.
-     *
-     * @return its bytes, or why the kernel refuses
-     */
-    public static Reading<Long> unlock(final MemorySegment memory) {
-        return ofNative(memory, MemoryAdvice::unlock);
-    }
-
-    /**
      * Asks for transparent huge pages ({@code madvise}); the kernel uses them when it finds some.
      *
      * @param memory native memory that begins at a page's start, at best at a huge page's

@@ -18,27 +18,12 @@ public final class Preallocation {
      * @return the bytes, or why the file system refuses; then the file is as it was
      */
     public static Reading<Long> extend(final Path file, final long lengthBytes) {
-        return allocate(file, lengthBytes, false);
-    }
-
-    /**
-     * As {@link #extend}, but the file's length stays as it is.
-     *
-     * @param file a regular file that is there and may be written
-     * @param lengthBytes how many, more than 0
-     * @return the bytes, or why the file system refuses; then the file is as it was
-     */
-    public static Reading<Long> reserve(final Path file, final long lengthBytes) {
-        return allocate(file, lengthBytes, true);
-    }
-
-    private static Reading<Long> allocate(final Path file, final long lengthBytes, final boolean keepSize) {
         if (lengthBytes <= 0) {
             return Reading.unavailable("cannot allocate " + lengthBytes + " bytes; ask for at least 1");
         }
         return ReadingSource.readingOf(() -> {
             try (OpenFile open = OpenFile.open(file, OpenFlags.READ_WRITE | OpenFlags.NON_BLOCKING)) {
-                Fallocate.allocate(open, lengthBytes, keepSize);
+                Fallocate.allocate(open, lengthBytes);
                 return lengthBytes;
             }
         });

@@ -50,11 +50,4 @@ final class CpuSetTest {
             }
         }
     }
-
-    @Test
-    void shouldTellSubsets() {
-        assertThat(CpuSet.of(0, 1, 2).containsAll(CpuSet.of(0, 2))).isTrue();
-        assertThat(CpuSet.of(0, 1, 2).containsAll(CpuSet.of(0, 3))).isFalse();
-        assertThat(CpuSet.of(0).containsAll(CpuSet.of())).isTrue();
-    }
 }

@@ -19,7 +19,7 @@ final class MemoryPagesTest {
     private static final long LENGTH_BYTES = 1L << 21;
 
     @Test
-    void shouldLockPagesAndLetThemGo() throws Exception {
+    void shouldLockPages() throws Exception {
         try (Arena arena = Arena.ofConfined()) {
             // given
             final MemorySegment memory = arena.allocate(LENGTH_BYTES, LENGTH_BYTES);
@@ -28,14 +28,11 @@ final class MemoryPagesTest {
             // when
             final Reading<Long> locked = MemoryPages.lock(memory);
             final long during = lockedKib();
-            final Reading<Long> unlocked = MemoryPages.unlock(memory);
 
             // then
             assumeTrue(locked instanceof Reading.Measured, () -> "the memlock limit is too low: " + locked);
             assertThat(locked).isEqualTo(Reading.measured(LENGTH_BYTES));
             assertThat(during - before).isEqualTo(LENGTH_BYTES / 1024);
-            assertThat(unlocked).isEqualTo(Reading.measured(LENGTH_BYTES));
-            assertThat(lockedKib()).isEqualTo(before);
         }
     }
 

@@ -36,21 +36,6 @@ final class PreallocationTest {
     }
 
     @Test
-    void shouldReserveWithoutChangingTheLength() throws Exception {
-        // given
-        Command.assumeInstalled("stat");
-        final Path file = Files.writeString(directory.resolve("file"), "data");
-
-        // when
-        final Reading<Long> answer = Preallocation.reserve(file, LENGTH_BYTES);
-
-        // then
-        assertThat(answer).isEqualTo(Reading.measured(LENGTH_BYTES));
-        assertThat(file).hasContent("data");
-        assertThat(allocatedBytes(file)).isGreaterThanOrEqualTo(LENGTH_BYTES);
-    }
-
-    @Test
     void shouldSayThatTheFileSystemIsFull() throws Exception {
         try (ScratchMount small = ScratchMount.of("tmpfs", "size=1m", directory.resolve("small"))) {
             // given

@@ -10,7 +10,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** {@code mlock(2)}, {@code munlock(2)} and {@code madvise(2)} of native memory. Thread-safe. */
+/** {@code mlock(2)} and {@code madvise(2)} of native memory. Thread-safe. */
 public final class MemoryAdvice {
     /** {@code MADV_RANDOM} of {@code include/uapi/asm-generic/mman-common.h}. */
     static final int MADV_RANDOM = 1;
@@ -24,9 +24,6 @@ public final class MemoryAdvice {
     // int mlock(const void *address, size_t length)
     private static final MethodHandle MLOCK =
             Libc.downcall("mlock", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG));
-    // int munlock(const void *address, size_t length)
-    private static final MethodHandle MUNLOCK =
-            Libc.downcall("munlock", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG));
     // int madvise(void *address, size_t length, int advice)
     private static final MethodHandle MADVISE =
             Libc.downcall("madvise", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
@@ -43,21 +40,6 @@ public final class MemoryAdvice {
             final MemorySegment callState = CallState.allocate(arena);
             final int result = (int) MLOCK.invokeExact(callState, memory, memory.byteSize());
             check("mlock", memory, result, callState);
-        } catch (final Throwable e) {
-            throw Libc.failure(e);
-        }
-    }
-
-    /**
-     * Lets the pages under a segment go again; locks do not nest.
-     *
-     * @throws IOException if the kernel refuses or this system is not supported
-     */
-    public static void unlock(final MemorySegment memory) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            final MemorySegment callState = CallState.allocate(arena);
-            final int result = (int) MUNLOCK.invokeExact(callState, memory, memory.byteSize());
-            check("munlock", memory, result, callState);
         } catch (final Throwable e) {
             throw Libc.failure(e);
         }

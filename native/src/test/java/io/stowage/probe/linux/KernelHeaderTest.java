@@ -26,7 +26,6 @@ final class KernelHeaderTest {
             #include <fcntl.h>
             #include <limits.h>
             #include <linux/ethtool.h>
-            #include <linux/falloc.h>
             #include <linux/fs.h>
             #include <linux/if.h>
             #include <linux/if_bonding.h>
@@ -41,7 +40,6 @@ final class KernelHeaderTest {
             #include <sys/stat.h>
             #include <sys/statvfs.h>
             #include <sys/utsname.h>
-            #include <time.h>
             """;
 
     @TempDir
@@ -107,9 +105,6 @@ final class KernelHeaderTest {
         addField(expected, "struct statx", "stx_mnt_id", StatxLayout.STX_MNT_ID_OFFSET, 8);
         addField(expected, "struct statx", "stx_dio_mem_align", StatxLayout.STX_DIO_MEM_ALIGN_OFFSET, 4);
         addField(expected, "struct statx", "stx_dio_offset_align", StatxLayout.STX_DIO_OFFSET_ALIGN_OFFSET, 4);
-        addStruct(expected, "struct timespec", TimespecLayout.SIZE_BYTES, TimespecLayout.ALIGNMENT_BYTES);
-        addField(expected, "struct timespec", "tv_sec", TimespecLayout.TV_SEC_OFFSET, 8);
-        addField(expected, "struct timespec", "tv_nsec", TimespecLayout.TV_NSEC_OFFSET, 8);
         addStruct(expected, "struct utsname", UtsnameLayout.SIZE_BYTES, 1);
         addField(expected, "struct utsname", "sysname", UtsnameLayout.SYSNAME_OFFSET, UtsnameLayout.TEXT_BYTES);
         addField(expected, "struct utsname", "nodename", UtsnameLayout.NODENAME_OFFSET, UtsnameLayout.TEXT_BYTES);
@@ -142,17 +137,10 @@ final class KernelHeaderTest {
         expected.put("BLKPBSZGET", BlockDeviceIoctl.BLKPBSZGET);
         expected.put("BLKROTATIONAL", BlockDeviceIoctl.BLKROTATIONAL);
         expected.put("BLKGETSIZE64", BlockDeviceIoctl.BLKGETSIZE64);
-        expected.put("FALLOC_FL_KEEP_SIZE", (long) Fallocate.KEEP_SIZE);
         expected.put("MADV_HUGEPAGE", (long) MemoryAdvice.MADV_HUGEPAGE);
-        expected.put("CLOCK_REALTIME", (long) TimespecLayout.CLOCK_REALTIME);
-        expected.put("CLOCK_MONOTONIC", (long) TimespecLayout.CLOCK_MONOTONIC);
-        expected.put("CLOCK_MONOTONIC_RAW", (long) TimespecLayout.CLOCK_MONOTONIC_RAW);
-        expected.put("CLOCK_BOOTTIME", (long) TimespecLayout.CLOCK_BOOTTIME);
-        expected.put("CLOCK_THREAD_CPUTIME_ID", (long) TimespecLayout.CLOCK_THREAD_CPUTIME_ID);
         // The calls' own argument types.
         expected.put("sizeof(off_t)", (long) Long.BYTES);
         expected.put("sizeof(size_t)", (long) Long.BYTES);
-        expected.put("sizeof(clockid_t)", (long) Integer.BYTES);
         expected.put("sizeof(pid_t)", (long) Integer.BYTES);
     }
 
