@@ -22,12 +22,34 @@ import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the cycle files of one run, each a Chronicle Queue. Chronicle makes them, maps them, writes the first excerpt and the end marker; the excerpts between
- * are written as it writes them, but without its lock, its compare-and-swaps and its notes of the newest one, which cost more than the bytes and are for
- * files with several writers. Its readers find the end by walking there.
+ * Writes the cycle files of one run, each a Chronicle Queue. Who does what:
+ *
+ * <pre>
+ *  thread                  does                                                    by                        the caller
+ *  the caller's            writes, publishes and forces an excerpt                 MappedBlock, FileExcerpts
+ *  stowage-journal-helper  begins a file with its first excerpt, and forces that   Chronicle, CycleForce     waits
+ *  (JournalHelper)         allots blocks of the disk; ends a file                  BlockAllocation           waits
+ *                          maps the next block of the file                         BlocksAhead               goes on
+ *  stowage-journal-pages   brings the pages ahead into memory                      PageToucher               goes on
+ * </pre>
+ *
+ * So the caller's thread allocates nothing. A {@link #commit} goes one of two ways, as the {@link SyncLevel} says:
+ *
+ * <pre>
+ *                          mapped (PROCESS)                              forced (BATCH)
+ *  1. before                                                             now and then zeros are written ahead
+ *  2. the bytes            are copied into the mapping; written to the   are written to the file
+ *                          file where it has no blocks of the disk yet
+ *  3. the publishing word  is stored into the mapping                    is stored into the mapping
+ *  4. after                pages ahead are asked for                     the file is forced; a new one's directory too
+ * </pre>
+ *
+ * <p>Chronicle makes the files, maps them, writes the first excerpt and the end marker. The excerpts between are written as it writes them, but without its
+ * lock, its compare-and-swaps and its notes of the newest one, which cost more than the bytes and are for files with several writers. Its readers find the end
+ * by walking there.
  *
  * <p>Chronicle takes the cycle from a clock; ours shows a day for each cycle and goes on only when we say so, so that a roll depends on the log alone.
- * Single-threaded; what leaves objects on the heap, or waits for the file system, is done by the {@link JournalHelper} while the caller waits.
+ * One caller at a time.
  */
 final class CycleWriter implements AutoCloseable {
     /** Only the first excerpt of a file stands in Chronicle's index: the least that it takes, and so far apart that it covers all others. */
@@ -53,7 +75,10 @@ final class CycleWriter implements AutoCloseable {
     private final CycleForce force;
     private final ErrorHandler errorHandler;
     private final FileExcerpts fileExcerpts = new FileExcerpts();
+    private final boolean isForced;
+    /** Both null where each excerpt is forced. */
     private final @Nullable PageAdvice advice;
+
     private final @Nullable PageToucher toucher;
 
     private final JournalHelper helper = new JournalHelper();
@@ -82,7 +107,7 @@ final class CycleWriter implements AutoCloseable {
      * A writer without a file yet.
      *
      * @param canAllocate  whether the file system can allot blocks.
-     * @param advice       for the pages; null where each batch is forced: then they come with what is written.
+     * @param advice       for the pages of the mapped way; null for the forced one, where they come with what is written.
      * @param errorHandler takes what does not end the journal.
      */
     CycleWriter(
@@ -97,6 +122,7 @@ final class CycleWriter implements AutoCloseable {
         this.runDirectory = runDirectory;
         this.cycle = firstCycle;
         this.canAllocate = canAllocate;
+        this.isForced = advice == null;
         this.advice = advice;
         this.toucher = advice == null ? null : new PageToucher(advice.pieceLength());
         this.force = force;
@@ -114,8 +140,11 @@ final class CycleWriter implements AutoCloseable {
         this.appender.singleThreadedCheckDisabled(true);
     }
 
-    /** Appends what remains in the buffer as one excerpt to the current cycle; the first one creates its file. */
-    void write(final ByteBuffer content) throws IOException {
+    /**
+     * Appends what remains in the buffer as one excerpt to the current cycle, as durably as the {@link SyncLevel} says. The first one creates the
+     * cycle's file.
+     */
+    void commit(final ByteBuffer content) throws IOException {
         final FileChannel file = channel;
         final MappedBlock current = block;
         if (file == null || current == null) {
@@ -125,21 +154,17 @@ final class CycleWriter implements AutoCloseable {
             append(file, offset < current.end() ? current : enterNextBlock(), content);
         }
         blocks.at(offset);
-        if (toucher != null && touchedEnd - offset < TOUCH_AHEAD_BYTES / 2) {
-            touchAhead(toucher);
+        if (isForced) {
+            forceExcerpt();
+        } else if (touchedEnd - offset < TOUCH_AHEAD_BYTES / 2) {
+            touchAhead();
         }
-    }
-
-    private MappedBlock enterNextBlock() throws IOException {
-        final MappedBlock next = blocks.enter(offset);
-        block = next;
-        return next;
     }
 
     private void append(final FileChannel file, final MappedBlock mapped, final ByteBuffer content) throws IOException {
         final int length = content.remaining();
         final long end = offset + ExcerptCursor.WORD_LENGTH + length;
-        if (isForcedAtOnce()) {
+        if (isForced) {
             fileExcerpts.zeroAhead(file, offset, length, reservedEnd);
             fileExcerpts.write(file, offset, content);
         } else if (end > allottedEnd()) {
@@ -151,14 +176,48 @@ final class CycleWriter implements AutoCloseable {
         offset = end;
     }
 
-    private boolean isForcedAtOnce() {
-        return advice == null;
+    private void forceExcerpt() throws IOException {
+        final FileChannel file = channel;
+        if (file != null && !isCycleNew) {
+            force.file(file);
+        } else {
+            forceFile();
+        }
+    }
+
+    /** Has the pages ahead brought into memory, as far as they are mapped and have blocks, in the next block of the file too. */
+    private void touchAhead() {
+        final long from = Math.max(touchedEnd, offset & -PAGE_LENGTH);
+        final MappedBlock mapped = blockAt(from);
+        if (toucher != null && mapped != null) {
+            final long end = Math.min(Math.min(offset + TOUCH_AHEAD_BYTES, reservedEnd), mapped.end());
+            final long length = (end - from) & -PAGE_LENGTH;
+            if (length > 0) {
+                toucher.touch(mapped.address(from), length);
+                touchedEnd = from + length;
+            }
+        }
+    }
+
+    private MappedBlock enterNextBlock() throws IOException {
+        final MappedBlock next = blocks.enter(offset);
+        block = next;
+        return next;
+    }
+
+    private @Nullable MappedBlock blockAt(final long offset) {
+        final MappedBlock current = block;
+        if (current != null && current.contains(offset)) {
+            return current;
+        }
+        final MappedBlock next = helper.isBusy() ? null : blocks.newest();
+        return next != null && next.contains(offset) ? next : null;
     }
 
     /** Has the memory fetched that the next write goes to. */
     void prefetch() {
         final MappedBlock current = block;
-        if (current != null && !isForcedAtOnce()) {
+        if (current != null && !isForced) {
             current.prefetch(offset, allottedEnd());
         }
     }
@@ -167,6 +226,92 @@ final class CycleWriter implements AutoCloseable {
     private long allottedEnd() {
         return canAllocate ? reservedEnd : 0;
     }
+
+    /** Makes durable what was written to the current cycle, and that its file is there. */
+    void forceFile() throws IOException {
+        helper.await(forceFile);
+    }
+
+    /** The next write goes into the next cycle. */
+    void roll() throws IOException {
+        helper.await(endCycle);
+        cycle++;
+    }
+
+    /**
+     * Allots blocks ahead of the writer, so that their lack is an error here and not a fault of the mapping. Where the file
+     * system cannot allot, nothing is reserved, and only the watch on its free space is left.
+     */
+    void reserve(final long aheadBytes) throws IOException {
+        if (channel != null && canAllocate) {
+            final long target = BitUtil.align(offset + aheadBytes, PAGE_LENGTH);
+            final long from = Math.max(reservedEnd, BitUtil.align(offset, PAGE_LENGTH) - PAGE_LENGTH);
+            if (target > from) {
+                reserveFrom = from;
+                reserveTarget = target;
+                helper.await(allot);
+            }
+        }
+    }
+
+    /** Bytes that are reserved ahead of the writer; without end where none can be. */
+    long reserved() {
+        if (!canAllocate) {
+            return Long.MAX_VALUE;
+        }
+        return channel == null ? 0 : reservedEnd - offset;
+    }
+
+    /** The thread beside the writer's, while the writer is open. */
+    JournalHelper helper() {
+        return helper;
+    }
+
+    /** The file of the current cycle, which is there once something was written to it. */
+    Path path() {
+        return JournalFiles.cyclePath(runDirectory, cycle);
+    }
+
+    boolean hasFile() {
+        return channel != null;
+    }
+
+    @Override
+    public void close() throws IOException {
+        final boolean isWritten = channel != null;
+        closeThreads();
+        closeChannel();
+        queue.close();
+        if (isWritten) {
+            JournalRecovery.seal(path(), offset);
+            force.directory(runDirectory);
+        }
+    }
+
+    /** Lets go of the files as they are, after a failure. */
+    void abandon() throws IOException {
+        closeThreads();
+        closeChannel();
+        queue.close();
+    }
+
+    private void closeThreads() {
+        if (toucher != null) {
+            toucher.close();
+        }
+        helper.close();
+        blocks.release();
+    }
+
+    private void closeChannel() throws IOException {
+        if (channel != null) {
+            channel.close();
+            channel = null;
+        }
+    }
+
+    // On the helper's thread
+    // ----------------------------------------------------------------------------------------------------
 
     private void beginCycle() throws IOException {
         appender.writeBytes(source);
@@ -188,49 +333,14 @@ final class CycleWriter implements AutoCloseable {
         channel = file;
     }
 
-    /** Has the pages ahead brought into memory, as far as they are mapped and have blocks, in the next block of the file too. */
-    private void touchAhead(final PageToucher pages) {
-        final long from = Math.max(touchedEnd, offset & -PAGE_LENGTH);
-        final MappedBlock mapped = blockAt(from);
-        if (mapped != null) {
-            final long end = Math.min(Math.min(offset + TOUCH_AHEAD_BYTES, reservedEnd), mapped.end());
-            final long length = (end - from) & -PAGE_LENGTH;
-            if (length > 0) {
-                pages.touch(mapped.address(from), length);
-                touchedEnd = from + length;
-            }
+    /** Offset after what Chronicle may have put behind its excerpt. */
+    private long endAfter(final long excerptEnd) {
+        try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
+            final ExcerptCursor cursor = new ExcerptCursor(mapped);
+            cursor.moveTo((int) excerptEnd);
+            cursor.look(false);
+            return cursor.offset();
         }
-    }
-
-    private @Nullable MappedBlock blockAt(final long offset) {
-        final MappedBlock current = block;
-        if (current != null && current.contains(offset)) {
-            return current;
-        }
-        final MappedBlock next = helper.isBusy() ? null : blocks.newest();
-        return next != null && next.contains(offset) ? next : null;
-    }
-
-    /** By the helper, as it costs system calls and objects. */
-    private void advise(final @Nullable MappedBlock mapped) {
-        if (mapped != null && advice != null && canAllocate) {
-            advice.give(mapped.mapping(), reservedEnd);
-        }
-    }
-
-    /** Makes what was written to the current cycle durable. */
-    void force() throws IOException {
-        final FileChannel file = channel;
-        if (file != null && !isCycleNew) {
-            force.file(file);
-        } else {
-            forceFile();
-        }
-    }
-
-    /** As {@link #force}, and makes durable that the file is there. */
-    void forceFile() throws IOException {
-        helper.await(forceFile);
     }
 
     private void forceWholeFile() throws IOException {
@@ -243,10 +353,17 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** The next write goes into the next cycle. */
-    void roll() throws IOException {
-        helper.await(endCycle);
-        cycle++;
+    private void allot() throws IOException {
+        canAllocate = BlockAllocation.allocate(path(), reserveFrom, reserveTarget - reserveFrom);
+        reservedEnd = reserveTarget;
+        advise(block);
+        advise(blocks.newest());
+    }
+
+    private void advise(final @Nullable MappedBlock mapped) {
+        if (mapped != null && advice != null && canAllocate) {
+            advice.give(mapped.mapping(), reservedEnd);
+        }
     }
 
     private void endCycle() throws IOException {
@@ -282,97 +399,8 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /**
-     * Allots blocks ahead of the writer, so that their lack is an error here and not a fault of the mapping. Where the file
-     * system cannot allot, nothing is reserved, and only the watch on its free space is left.
-     */
-    void reserve(final long aheadBytes) throws IOException {
-        if (channel != null && canAllocate) {
-            final long target = BitUtil.align(offset + aheadBytes, PAGE_LENGTH);
-            final long from = Math.max(reservedEnd, BitUtil.align(offset, PAGE_LENGTH) - PAGE_LENGTH);
-            if (target > from) {
-                reserveFrom = from;
-                reserveTarget = target;
-                helper.await(allot);
-            }
-        }
-    }
-
-    private void allot() throws IOException {
-        canAllocate = BlockAllocation.allocate(path(), reserveFrom, reserveTarget - reserveFrom);
-        reservedEnd = reserveTarget;
-        advise(block);
-        advise(blocks.newest());
-    }
-
-    /** The thread beside the writer's, while the writer is open. */
-    JournalHelper helper() {
-        return helper;
-    }
-
-    /** Bytes that are reserved ahead of the writer; without end where none can be. */
-    long reserved() {
-        if (!canAllocate) {
-            return Long.MAX_VALUE;
-        }
-        return channel == null ? 0 : reservedEnd - offset;
-    }
-
-    /** The file of the current cycle, which is there once something was written to it. */
-    Path path() {
-        return JournalFiles.cyclePath(runDirectory, cycle);
-    }
-
-    boolean hasFile() {
-        return channel != null;
-    }
-
-    @Override
-    public void close() throws IOException {
-        final boolean isWritten = channel != null;
-        closeThreads();
-        closeChannel();
-        queue.close();
-        if (isWritten) {
-            JournalRecovery.seal(path(), offset);
-            force.directory(runDirectory);
-        }
-    }
-
-    /** Lets go of the files as they are, after a failure. */
-    void abandon() throws IOException {
-        closeThreads();
-        closeChannel();
-        queue.close();
-    }
-
-    /** Offset after what Chronicle may have put behind its excerpt. */
-    private long endAfter(final long excerptEnd) {
-        try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
-            final ExcerptCursor cursor = new ExcerptCursor(mapped);
-            cursor.moveTo((int) excerptEnd);
-            cursor.look(false);
-            return cursor.offset();
-        }
-    }
-
-    private void closeThreads() {
-        if (toucher != null) {
-            toucher.close();
-        }
-        helper.close();
-        blocks.release();
-    }
-
     private Bytes<?> bytes() {
         final Wire wire = Objects.requireNonNull(appender.wire(), "written before");
         return wire.bytes();
-    }
-
-    private void closeChannel() throws IOException {
-        if (channel != null) {
-            channel.close();
-            channel = null;
-        }
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nothing of a batch is in the journal before its {@link #commit()}, everything after it. Single-threaded; a steady-state
  * batch allocates nothing and logs nothing. The writing thread must not be interrupted: that closes the file channel beneath
- * and so fails the journal.
+ * and so fails the journal. {@link CycleWriter} says what a commit writes, and on which thread.
  *
  * <p>Full disk: a mapped write that finds no block faults the process, so blocks are allotted ahead of the writer, where their
  * lack is an ordinary error. While {@link #hasSpace()} is false the host should refuse commands; it turns true by itself
@@ -34,7 +34,6 @@ public final class JournalAppender implements AutoCloseable {
     private final SpaceWatch space;
     private final JournalHelper.Job look;
     private final ErrorHandler errorHandler;
-    private final boolean isForced;
     private final long cycleBytes;
     private final long reserveBytes;
     private long position;
@@ -53,7 +52,6 @@ public final class JournalAppender implements AutoCloseable {
         this.space = new SpaceWatch(context.directory(), context.minFreeBytes());
         this.look = space::look;
         this.errorHandler = context.errorHandler();
-        this.isForced = context.syncLevel() == SyncLevel.BATCH;
         this.cycleBytes = context.cycleBytes();
         this.reserveBytes = context.reserveBytes();
         this.position = recovery.position();
@@ -134,10 +132,7 @@ public final class JournalAppender implements AutoCloseable {
             batch.complete();
             try {
                 rollIfFull();
-                writer.write(batch.bytes());
-                if (isForced) {
-                    writer.force();
-                }
+                writer.commit(batch.bytes());
             } catch (final Exception | InternalError ex) {
                 throw fail(ex);
             }
