@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExtentProtocol {
     private final ExtentLedger ledger;
-    private final long requestTimeoutNs;
     private final RequestTable requests;
     private final SpaceReport report;
     private final EmConnector connector;
@@ -58,12 +57,8 @@ public final class ExtentProtocol {
     private final CommandQuotas quotas;
     private final LeaseOwners leaseOwners;
     private final Heartbeat heartbeat;
-    private final RequestChannel channel;
-    private final FreeRequests frees;
-    private final AllocationRequests allocations;
-    private final RepositionRequests repositions;
     private final RunningRepositions running;
-    private final RequestEnds ends;
+    private final RequestStates states;
     private final ReplyAdapter replies;
 
     private @Nullable FrameSink sink;
@@ -83,7 +78,6 @@ public final class ExtentProtocol {
             final ExtentListener listener) {
         settings.validate();
         this.ledger = ledger;
-        requestTimeoutNs = settings.requestTimeoutNs();
         requests = new RequestTable(
                 settings.maxRequestsInFlight(), settings.maxDeltasInFlight(), settings.maxItemsPerRequest());
         deltas = new Deltas(settings, ledger, requests, identity, listener);
@@ -93,24 +87,9 @@ public final class ExtentProtocol {
         quotas = new CommandQuotas(listener);
         connector = new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas);
         leaseOwners = new LeaseOwners(identity);
-        channel = new RequestChannel(settings, requests, report, connector);
-        frees = new FreeRequests(ledger, identity, channel, report);
-        allocations = new AllocationRequests(ledger, identity, listener, requests, channel, frees);
-        repositions = new RepositionRequests(ledger, identity, listener, requests, channel, frees, running);
-        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, repositions.queue());
-        ends = new RequestEnds(ledger, listener, requests, frees, deltas, repositions.queue(), running);
-        replies = new ReplyAdapter(
-                identity,
-                listener,
-                connector,
-                heartbeat,
-                lastTold,
-                report,
-                ends,
-                allocations,
-                repositions,
-                running,
-                quotas);
+        states = new RequestStates(settings, ledger, identity, listener, requests, report, connector, deltas, running);
+        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue());
+        replies = new ReplyAdapter(identity, listener, connector, heartbeat, lastTold, report, states, running, quotas);
     }
 
     /**
@@ -121,7 +100,7 @@ public final class ExtentProtocol {
     public void onConnected(final FrameSink newSink) {
         if (connector.state() != ExtentState.STOPPED) {
             sink = newSink;
-            channel.onConnected(newSink);
+            states.sink(newSink);
             connector.onConnected();
         }
     }
@@ -129,7 +108,7 @@ public final class ExtentProtocol {
     /** The session was lost: the outcome of every request in flight is unknown. */
     public void onDisconnected() {
         forgetSession();
-        connector.onDisconnected(ends.onDisconnected());
+        connector.onDisconnected(states.onDisconnected());
     }
 
     /**
@@ -141,13 +120,13 @@ public final class ExtentProtocol {
      */
     public void onLeaderChange(final FrameSink newSink, final long nowNs) {
         forgetSession();
-        connector.onDisconnected(ends.onLeaderChange(nowNs + requestTimeoutNs));
+        connector.onDisconnected(states.onLeaderChange(nowNs));
         onConnected(newSink);
     }
 
     private void forgetSession() {
         sink = null;
-        channel.onDisconnected();
+        states.sink(null);
         heartbeat.onDisconnected();
         report.onDisconnected();
         running.onDisconnected();
@@ -171,7 +150,7 @@ public final class ExtentProtocol {
      */
     public int poll(final long nowNs) {
         final FrameSink out = sink;
-        final int work = ends.endExpired(nowNs);
+        final int work = states.endExpired(nowNs);
         if (out == null) {
             return work;
         }
@@ -179,11 +158,11 @@ public final class ExtentProtocol {
             return work + connector.poll(out, nowNs);
         }
         return work
-                + channel.repeat(out, ledger.version(), nowNs)
+                + states.repeat(out, nowNs)
                 + heartbeat.poll(out, nowNs)
                 + deltas.poll(out, nowNs)
                 + running.poll(out, nowNs)
-                + repositions.queue().poll(nowNs)
+                + states.queue().poll(nowNs)
                 + report.poll(out, nowNs);
     }
 
@@ -208,7 +187,7 @@ public final class ExtentProtocol {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long reserve(final ReserveRequest request, final long nowNs) {
-        return allocations.reserve(request, nowNs);
+        return states.reserve(RequestKind.ALLOCATION, request, nowNs);
     }
 
     /**
@@ -220,7 +199,7 @@ public final class ExtentProtocol {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long reserveReposition(final RepositionRequest request, final long nowNs) {
-        return repositions.reserve(request, nowNs);
+        return states.reserve(RequestKind.REPOSITION, request, nowNs);
     }
 
     /**
@@ -246,7 +225,7 @@ public final class ExtentProtocol {
             final int from,
             final int count,
             final long nowNs) {
-        return frees.free(false, version, spaceClass, segmentBytes, chunks, from, count, nowNs);
+        return states.frees().free(false, version, spaceClass, segmentBytes, chunks, from, count, nowNs);
     }
 
     /**
@@ -270,7 +249,7 @@ public final class ExtentProtocol {
             final int from,
             final int count,
             final long nowNs) {
-        final long code = frees.free(true, version, spaceClass, segmentBytes, chunks, from, count, nowNs);
+        final long code = states.frees().free(true, version, spaceClass, segmentBytes, chunks, from, count, nowNs);
         for (int i = from; code > 0 && i < from + count; i++) {
             running.endLike(version, chunks[i], spaceClass, segmentBytes);
         }
@@ -287,7 +266,7 @@ public final class ExtentProtocol {
      * @return false if no such reply is deferred: the location must not be used.
      */
     public boolean commit(final long correlationId, final int spaceClass, final long segmentBytes, final int chunk) {
-        return ends.commit(correlationId, spaceClass, segmentBytes, chunk);
+        return states.commit(correlationId, spaceClass, segmentBytes, chunk);
     }
 
     /**
@@ -311,7 +290,7 @@ public final class ExtentProtocol {
             final int from,
             final int count,
             final long nowNs) {
-        return ends.abandon(correlationId, spaceClass, segmentBytes, chunks, from, count, nowNs);
+        return states.abandon(correlationId, spaceClass, segmentBytes, chunks, from, count, nowNs);
     }
 
     /**
@@ -321,7 +300,7 @@ public final class ExtentProtocol {
      * @return false if no such reply is deferred.
      */
     public boolean settle(final long correlationId) {
-        return ends.settle(correlationId);
+        return states.settle(correlationId);
     }
 
     /**
@@ -396,7 +375,7 @@ public final class ExtentProtocol {
                 reposition.grantedBytes,
                 succeeded);
         running.end(reposition.number());
-        repositions.queue().onEnd(reposition);
+        states.queue().onEnd(reposition);
     }
 
     /**
@@ -433,7 +412,7 @@ public final class ExtentProtocol {
      * @return the queue, which is asked for as long as the client is polled.
      */
     public RepositionQueue repositions() {
-        return repositions.queue();
+        return states.queue();
     }
 
     /**

@@ -7,18 +7,18 @@ import io.stowage.client.frame.OfferCode;
 final class FreeRequests {
     private final ExtentLedger ledger;
     private final CommandIdentity identity;
-    private final RequestChannel channel;
+    private final RequestStates states;
     private final SpaceReport report;
     private final FreeRequest encoder = new FreeRequest();
 
     FreeRequests(
             final ExtentLedger ledger,
             final CommandIdentity identity,
-            final RequestChannel channel,
+            final RequestStates states,
             final SpaceReport report) {
         this.ledger = ledger;
         this.identity = identity;
-        this.channel = channel;
+        this.states = states;
         this.report = report;
     }
 
@@ -50,7 +50,7 @@ final class FreeRequests {
         return code;
     }
 
-    /** Gives back what the ledger never took, as far as the channel takes it; the next report gives back the rest. */
+    /** Gives back what the ledger never took, as far as the session takes it; the next report gives back the rest. */
     void giveBack(
             final boolean rx,
             final long version,
@@ -60,7 +60,7 @@ final class FreeRequests {
             final int from,
             final int count,
             final long nowNs) {
-        final int atOnce = FreeRequest.maxChunks(channel.maxFrameLength());
+        final int atOnce = FreeRequest.maxChunks(states.maxFrameLength());
         int sent = 0;
         while (sent < count) {
             final int part = Math.min(count - sent, atOnce);
@@ -84,14 +84,14 @@ final class FreeRequests {
             final int from,
             final int count,
             final long nowNs) {
-        final long refusal = channel.refusal(Math.min(count, 1));
+        final long refusal = states.refusal(Math.min(count, 1));
         if (refusal < 0) {
             return refusal;
         }
         final long correlationId = identity.nextCorrelationId();
         final int length =
                 encoder.encode(rx, identity, correlationId, version, spaceClass, segmentBytes, chunks, from, count);
-        return channel.send(kind, correlationId, version, encoder.buffer(), length, nowNs);
+        return states.send(kind, correlationId, version, encoder.buffer(), length, nowNs);
     }
 
     private void retractOrRestore(

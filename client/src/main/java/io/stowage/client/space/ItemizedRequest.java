@@ -1,5 +1,6 @@
 package io.stowage.client.space;
 
+import io.stowage.client.frame.CommandIdentity;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -42,6 +43,9 @@ abstract sealed class ItemizedRequest permits ReserveRequest, RepositionRequest 
     public DirectBuffer buffer() {
         return buffer;
     }
+
+    /** Completes the frame for one try; returns its length, bytes. */
+    abstract int finish(CommandIdentity identity, long correlationId, long version);
 
     final void startOver() {
         itemCount = 0;

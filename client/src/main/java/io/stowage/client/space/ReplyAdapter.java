@@ -30,9 +30,7 @@ final class ReplyAdapter {
     private final Heartbeat heartbeat;
     private final LastTold lastTold;
     private final SpaceReport report;
-    private final RequestEnds requests;
-    private final AllocationRequests allocations;
-    private final RepositionRequests repositions;
+    private final RequestStates requests;
     private final RunningRepositions running;
     private final CommandQuotas quotas;
     private final FrameReader reader = new FrameReader();
@@ -59,9 +57,7 @@ final class ReplyAdapter {
             final Heartbeat heartbeat,
             final LastTold lastTold,
             final SpaceReport report,
-            final RequestEnds requests,
-            final AllocationRequests allocations,
-            final RepositionRequests repositions,
+            final RequestStates requests,
             final RunningRepositions running,
             final CommandQuotas quotas) {
         this.identity = identity;
@@ -71,8 +67,6 @@ final class ReplyAdapter {
         this.lastTold = lastTold;
         this.report = report;
         this.requests = requests;
-        this.allocations = allocations;
-        this.repositions = repositions;
         this.running = running;
         this.quotas = quotas;
     }
@@ -89,9 +83,21 @@ final class ReplyAdapter {
         }
         switch (reader.templateId()) {
             case ReserveForAllocationReplyDecoder.TEMPLATE_ID:
-                return onAllocationReply(allocationReply.wrapAndApplyHeader(frame, offset, reader.header()), nowNs);
+                allocationReply.wrapAndApplyHeader(frame, offset, reader.header());
+                return onReservationReply(
+                        RequestKind.ALLOCATION,
+                        allocationReply.header(),
+                        allocationReply.expected(),
+                        allocationReply.found(),
+                        nowNs);
             case ReserveForRepositionReplyDecoder.TEMPLATE_ID:
-                return onRepositionReply(repositionReply.wrapAndApplyHeader(frame, offset, reader.header()), nowNs);
+                repositionReply.wrapAndApplyHeader(frame, offset, reader.header());
+                return onReservationReply(
+                        RequestKind.REPOSITION,
+                        repositionReply.header(),
+                        repositionReply.expected(),
+                        repositionReply.found(),
+                        nowNs);
             case CommandReplyDecoder.TEMPLATE_ID:
                 commandReply.wrapAndApplyHeader(frame, offset, reader.header());
                 onReply(commandReply.header(), commandReply.expected(), commandReply.found(), nowNs);
@@ -164,7 +170,7 @@ final class ReplyAdapter {
     private void onSlotsFreed() {
         final int chunk = (int) slotsFreed.chunk();
         switch (slotsFreed.kind()) {
-            case RECOVER, MIGRATE -> repositions.queue().onSlotsFreed(chunk, slotsFreed.allowed());
+            case RECOVER, MIGRATE -> requests.queue().onSlotsFreed(chunk, slotsFreed.allowed());
             case SINK, ELEVATE -> quotas.onAllowed(slotsFreed.kind(), chunk, slotsFreed.grant(), slotsFreed.allowed());
             default -> {}
         }
@@ -186,40 +192,36 @@ final class ReplyAdapter {
         return awaited;
     }
 
-    private boolean onAllocationReply(final ReserveForAllocationReplyDecoder reply, final long nowNs) {
-        final ReplyHeaderDecoder header = reply.header();
-        if (!requests.awaits(header.correlationId(), header.position(), RequestKind.ALLOCATION)) {
+    /** The decoder of that kind holds the reply; false if the listener wants it again later. */
+    private boolean onReservationReply(
+            final RequestKind kind,
+            final ReplyHeaderDecoder header,
+            final long expected,
+            final long found,
+            final long nowNs) {
+        final long correlationId = header.correlationId();
+        if (!requests.awaits(correlationId, header.position(), kind)) {
             unmatched++;
             return true;
         }
         final ResultCode result = header.result();
         final Reason reason = header.reason();
-        final long expected = reply.expected();
-        final long found = reply.found();
-        reply.sbeRewind();
-        final boolean taken = allocations.onReply(reply, nowNs);
-        if (taken) {
+        final boolean isAllocation = kind == RequestKind.ALLOCATION;
+        final int items = isAllocation
+                ? allocationReply.items().count()
+                : repositionReply.items().count();
+        boolean isTaken = true;
+        if (items == 0) {
+            requests.onReply(correlationId, result, reason, expected, found);
+        } else if (isAllocation) {
+            isTaken = requests.onGranted(correlationId, allocationReply, nowNs);
+        } else {
+            isTaken = requests.onGranted(correlationId, repositionReply, nowNs);
+        }
+        if (isTaken) {
             onResult(result, reason, expected, found);
         }
-        return taken;
-    }
-
-    private boolean onRepositionReply(final ReserveForRepositionReplyDecoder reply, final long nowNs) {
-        final ReplyHeaderDecoder header = reply.header();
-        if (!requests.awaits(header.correlationId(), header.position(), RequestKind.REPOSITION)) {
-            unmatched++;
-            return true;
-        }
-        final ResultCode result = header.result();
-        final Reason reason = header.reason();
-        final long expected = reply.expected();
-        final long found = reply.found();
-        reply.sbeRewind();
-        final boolean taken = repositions.onReply(reply, nowNs);
-        if (taken) {
-            onResult(result, reason, expected, found);
-        }
-        return taken;
+        return isTaken;
     }
 
     private void onReply(final ReplyHeaderDecoder header, final long expected, final long found, final long nowNs) {

@@ -48,7 +48,8 @@ public final class RepositionQueue {
     private record Asked(List<Reposition> items, int chunk) {}
 
     private final ExtentListener listener;
-    private final RepositionRequests requests;
+    private final RequestStates requests;
+    private final RunningRepositions running;
     private final int maxItems;
     private final RepositionRequest request = new RepositionRequest();
 
@@ -75,9 +76,14 @@ public final class RepositionQueue {
     private boolean isTimed;
     private long retryAtNs;
 
-    RepositionQueue(final ExtentListener listener, final RepositionRequests requests, final int maxItems) {
+    RepositionQueue(
+            final ExtentListener listener,
+            final RequestStates requests,
+            final RunningRepositions running,
+            final int maxItems) {
         this.listener = listener;
         this.requests = requests;
+        this.running = running;
         this.maxItems = Math.min(BATCH, maxItems);
     }
 
@@ -232,7 +238,7 @@ public final class RepositionQueue {
         for (final Reposition each : items) {
             each.writeTo(request);
         }
-        final long correlationId = requests.reserve(request, nowNs);
+        final long correlationId = requests.reserve(RequestKind.REPOSITION, request, nowNs);
         if (correlationId < 0) {
             return false;
         }
@@ -276,7 +282,9 @@ public final class RepositionQueue {
             if (segment.refusal == ResultCode.OK) {
                 segment.granted(version, items);
                 if (segment.number <= 0) {
-                    segment.number = requests.number(segment);
+                    // Granted by a server that gives no numbers.
+                    segment.number = running.addOwn(
+                            segment.version(), segment.destination(), segment.spaceClass(), segment.grantedBytes);
                 }
                 listener.onReposition(segment);
             } else {

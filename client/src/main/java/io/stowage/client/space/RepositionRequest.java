@@ -170,6 +170,7 @@ public final class RepositionRequest extends ItemizedRequest {
      * @param version       space version.
      * @return length of the frame, bytes.
      */
+    @Override
     public int finish(final CommandIdentity identity, final long correlationId, final long version) {
         finished();
         item = nobody;

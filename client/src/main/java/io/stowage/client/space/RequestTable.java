@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Requests that have not ended, by correlation id, in the order in which they were sent.
+ * Requests that have not ended, by correlation id, in the order in which they were sent. {@link RequestStates} says what changes their states.
  *
  * <p>A request is in flight until its reply or its deadline, or held while the application has not said what became of the
  * locations of its reply. One that was lost with a leader stays among those in flight. All requests have the same timeout, so that the oldest in flight has the earliest deadline. Fixed

@@ -176,6 +176,7 @@ public final class ReserveRequest extends ItemizedRequest {
      * @param version       space version.
      * @return length of the frame, bytes.
      */
+    @Override
     public int finish(final CommandIdentity identity, final long correlationId, final long version) {
         return finish(identity, correlationId, version, identity.sender(), identity.incarnation());
     }

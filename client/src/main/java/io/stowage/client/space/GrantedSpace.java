@@ -1,0 +1,86 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+
+/** What becomes of the space that a reply grants: it enters the ledger under the version of its request, or is given back at once. */
+final class GrantedSpace {
+    private final ExtentLedger ledger;
+    private final RequestTable requests;
+    private final FreeRequests frees;
+    private final RunningRepositions running;
+
+    GrantedSpace(
+            final ExtentLedger ledger,
+            final RequestTable requests,
+            final FreeRequests frees,
+            final RunningRepositions running) {
+        this.ledger = ledger;
+        this.requests = requests;
+        this.frees = frees;
+        this.running = running;
+    }
+
+    /** Locations of new segments, for the request in a slot of the table. */
+    void takeLocations(
+            final ReserveAction action,
+            final int slot,
+            final ReserveForAllocationReplyDecoder reply,
+            final long nowNs) {
+        if (action == ReserveAction.DEFER) {
+            return;
+        }
+        final long version = requests.version(slot);
+        final int known = requests.itemCount(slot);
+        int item = 0;
+        for (final ReserveForAllocationReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); item++) {
+            items.next();
+            final int spaceClass = requests.itemClass(slot, Math.min(item, known - 1));
+            final long segmentBytes = items.segmentBytes();
+            final ReserveForAllocationReplyDecoder.ItemsDecoder.ChunksDecoder chunks = items.chunks();
+            if (action == ReserveAction.ACCEPT) {
+                while (chunks.hasNext()) {
+                    ledger.add(version, (int) chunks.next().chunk(), spaceClass, 1, segmentBytes);
+                }
+            } else if (chunks.count() > 0) {
+                final int[] ids = frees.idsFor(chunks.count());
+                int count = 0;
+                while (chunks.hasNext()) {
+                    ids[count++] = (int) chunks.next().chunk();
+                }
+                frees.giveBack(false, version, spaceClass, segmentBytes, ids, 0, count, nowNs);
+            }
+        }
+    }
+
+    /** Destinations of repositions, which enter the ledger as rx. Deferred ones count as running too, for the server has given them their slots. */
+    void takeDestinations(
+            final ReserveAction action,
+            final int slot,
+            final ReserveForRepositionReplyDecoder reply,
+            final long nowNs) {
+        final long version = requests.version(slot);
+        final int known = requests.itemCount(slot);
+        int item = 0;
+        for (final ReserveForRepositionReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); item++) {
+            items.next();
+            final int spaceClass = requests.itemClass(slot, Math.min(item, known - 1));
+            final long segmentBytes = items.segmentBytes();
+            final int destination = (int) items.destination();
+            final long number = items.reposition();
+            items.sbeSkip();
+            if (destination == 0) {
+                continue;
+            }
+            running.add(number, version, destination, spaceClass, segmentBytes);
+            if (action == ReserveAction.ACCEPT) {
+                ledger.addRx(version, destination, spaceClass, 1, segmentBytes);
+            } else if (action != ReserveAction.DEFER) {
+                running.end(number);
+                final int[] ids = frees.idsFor(1);
+                ids[0] = destination;
+                frees.giveBack(true, version, spaceClass, segmentBytes, ids, 0, 1, nowNs);
+            }
+        }
+    }
+}

@@ -1,0 +1,387 @@
+package io.stowage.client.space;
+
+import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.frame.FrameSink;
+import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReserveForAllocationEncoder;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionEncoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of an extent manager's request, from its sending to its end. The {@link RequestTable} remembers the states; only this class
+ * changes them, but for {@link Deltas}, which put their own messages in flight.
+ *
+ * <pre>
+ *  from             event                                    method           to          the listener hears
+ *                   the session takes the frame              send             IN_FLIGHT
+ *  IN_FLIGHT        a reply that grants nothing              onReply          ended       onRefused, or onFreed
+ *  IN_FLIGHT        a grant, and ACCEPT or ABANDON           onGranted        ended       onReserved, or
+ *  IN_FLIGHT        a grant, and DEFER                       onGranted        HELD          onRepositionReserved,
+ *  IN_FLIGHT        a grant, and RETRY                       onGranted        IN_FLIGHT     and answers so
+ *  HELD             the application decides on a part        commit, abandon  HELD
+ *  HELD             it has decided on all                    settle           ended
+ *  IN_FLIGHT, LOST  another leader; a reservation            onLeaderChange   LOST
+ *  IN_FLIGHT        another leader; any other request        onLeaderChange   ended       onUnknown
+ *  LOST             the new leader takes the frame           repeat           IN_FLIGHT
+ *  IN_FLIGHT, LOST  the deadline                             endExpired       ended       onUnknown
+ *  IN_FLIGHT, LOST  the session is lost                      onDisconnected   ended       onUnknown
+ * </pre>
+ *
+ * The listener hears only of what the application asked for: {@link Deltas} and the {@link RepositionQueue} are told of their own requests, and nobody
+ * of a {@link RequestKind#SILENT_FREE}. A reply in any other state is dropped ({@link #awaits}).
+ */
+final class RequestStates {
+    private final ExtentSettings settings;
+    private final ExtentLedger ledger;
+    private final CommandIdentity identity;
+    private final ExtentListener listener;
+    private final RequestTable requests;
+    private final SpaceReport report;
+    private final EmConnector connector;
+    private final Deltas deltas;
+    private final RunningRepositions running;
+    private final FreeRequests frees;
+    private final GrantedSpace granted;
+    private final RepositionQueue queue;
+    private final UnsafeBuffer repeated = new UnsafeBuffer(0, 0);
+    private @Nullable FrameSink sink;
+
+    RequestStates(
+            final ExtentSettings settings,
+            final ExtentLedger ledger,
+            final CommandIdentity identity,
+            final ExtentListener listener,
+            final RequestTable requests,
+            final SpaceReport report,
+            final EmConnector connector,
+            final Deltas deltas,
+            final RunningRepositions running) {
+        this.settings = settings;
+        this.ledger = ledger;
+        this.identity = identity;
+        this.listener = listener;
+        this.requests = requests;
+        this.report = report;
+        this.connector = connector;
+        this.deltas = deltas;
+        this.running = running;
+        frees = new FreeRequests(ledger, identity, this, report);
+        granted = new GrantedSpace(ledger, requests, frees, running);
+        queue = new RepositionQueue(listener, this, running, requests.maxItems());
+    }
+
+    FreeRequests frees() {
+        return frees;
+    }
+
+    RepositionQueue queue() {
+        return queue;
+    }
+
+    /** Where frames go from now on; null without a session. */
+    void sink(final @Nullable FrameSink newSink) {
+        sink = newSink;
+    }
+
+    // Sending
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Sends a reservation under the current version; returns its correlation id, or a negative code when it was not sent. */
+    long reserve(final RequestKind kind, final ItemizedRequest request, final long nowNs) {
+        final long refusal = refusal(request.itemCount());
+        if (refusal < 0) {
+            return refusal;
+        }
+        final long correlationId = identity.nextCorrelationId();
+        final long version = ledger.version();
+        final int length = request.finish(identity, correlationId, version);
+        final long code = send(kind, correlationId, version, request.buffer(), length, nowNs);
+        if (code > 0) {
+            final int slot = requests.find(correlationId);
+            for (int item = 0; item < request.itemCount(); item++) {
+                requests.addItem(slot, request.spaceClass(item));
+            }
+        }
+        return code;
+    }
+
+    /** What a request of so many items returns that cannot be sent now; 0 if it can. */
+    long refusal(final int items) {
+        if (sink == null || connector.state() != ExtentState.READY) {
+            return connector.codeWhileNotReady();
+        }
+        if (requests.oldestLost() != RequestTable.NONE) {
+            return OfferCode.BACK_PRESSURED;
+        }
+        if (items == 0) {
+            return OfferCode.EMPTY_REQUEST;
+        }
+        if (items > requests.maxItems()) {
+            return OfferCode.TOO_MANY_ITEMS;
+        }
+        return requests.isFull() ? OfferCode.TOO_MANY_IN_FLIGHT : 0;
+    }
+
+    /** The longest frame that can be sent now; 0 without a session. */
+    int maxFrameLength() {
+        final FrameSink out = sink;
+        return out == null ? 0 : out.maxFrameLength();
+    }
+
+    /** Sends a request; returns its correlation id, or a negative code when it was not sent. */
+    long send(
+            final RequestKind kind,
+            final long correlationId,
+            final long version,
+            final DirectBuffer buffer,
+            final int length,
+            final long nowNs) {
+        final FrameSink out = sink;
+        if (out == null) {
+            return connector.codeWhileNotReady();
+        }
+        if (length > out.maxFrameLength()) {
+            return OfferCode.FRAME_TOO_LONG;
+        }
+        final long code = out.offer(buffer, 0, length);
+        if (code < 0) {
+            return code;
+        }
+        report.onRequestSent();
+        final int slot = requests.issue(kind, correlationId, version, nowNs + settings.requestTimeoutNs());
+        if (kind.isRepeatable()) {
+            requests.keep(slot, buffer, length);
+        }
+        return correlationId;
+    }
+
+    /** Sends what was lost with a leader again, under the version of now, as far as the session takes it; returns how many were taken. */
+    int repeat(final FrameSink out, final long nowNs) {
+        final long version = ledger.version();
+        int sent = 0;
+        for (int slot = requests.oldestLost(); slot != RequestTable.NONE; slot = requests.oldestLost()) {
+            repeated.wrap(requests.frame(slot));
+            repeated.putLong(versionOffset(requests.kind(slot)), version, ByteOrder.LITTLE_ENDIAN);
+            if (out.offer(repeated, 0, requests.frameLength(slot)) < 0) {
+                break;
+            }
+            report.onRequestSent();
+            requests.reissue(slot, version, nowNs + settings.requestTimeoutNs(), connector.connectedPosition());
+            sent++;
+        }
+        return sent;
+    }
+
+    private static int versionOffset(final RequestKind kind) {
+        return MessageHeaderEncoder.ENCODED_LENGTH
+                + (kind == RequestKind.ALLOCATION
+                        ? ReserveForAllocationEncoder.versionEncodingOffset()
+                        : ReserveForRepositionEncoder.versionEncodingOffset());
+    }
+
+    // Replies
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Whether an answer from a position of the log is the one that a request in flight waits for. */
+    boolean awaits(final long correlationId, final long position) {
+        final int slot = requests.find(correlationId);
+        return slot != RequestTable.NONE
+                && !requests.isHeld(slot)
+                && !requests.isLost(slot)
+                && position >= requests.leastPosition(slot);
+    }
+
+    /** The same of a kind. */
+    boolean awaits(final long correlationId, final long position, final RequestKind kind) {
+        return awaits(correlationId, position) && requests.kind(requests.find(correlationId)) == kind;
+    }
+
+    /** Takes a reply that grants nothing. */
+    void onReply(
+            final long correlationId,
+            final ResultCode result,
+            final Reason reason,
+            final long expected,
+            final long found) {
+        final int slot = requests.find(correlationId);
+        final RequestKind kind = requests.kind(slot);
+        final long version = requests.version(slot);
+        requests.end(slot);
+        if (kind == RequestKind.DELTA) {
+            deltas.onEnded(version, result, reason, expected, found);
+        } else if (queue.owns(correlationId)) {
+            queue.onEnded(correlationId);
+        } else if (result == ResultCode.OK && kind == RequestKind.FREE) {
+            listener.onFreed(correlationId);
+        } else if (kind != RequestKind.SILENT_FREE) {
+            listener.onRefused(correlationId, result, reason, expected, found);
+        }
+    }
+
+    /** Takes a reply with locations; false if the listener wants it again later. */
+    boolean onGranted(final long correlationId, final ReserveForAllocationReplyDecoder reply, final long nowNs) {
+        final int slot = requests.find(correlationId);
+        final ReserveAction action = listener.onReserved(correlationId, requests.version(slot), reply.sbeRewind());
+        if (action == ReserveAction.RETRY) {
+            return false;
+        }
+        granted.takeLocations(action, slot, reply.sbeRewind(), nowNs);
+        holdOrEnd(action, slot);
+        return true;
+    }
+
+    /** Takes a reply with destinations; false if the listener wants it again later. What the queue asked for is always accepted. */
+    boolean onGranted(final long correlationId, final ReserveForRepositionReplyDecoder reply, final long nowNs) {
+        final int slot = requests.find(correlationId);
+        final long version = requests.version(slot);
+        final boolean isQueued = queue.owns(correlationId);
+        final ReserveAction action = isQueued
+                ? ReserveAction.ACCEPT
+                : listener.onRepositionReserved(correlationId, version, reply.sbeRewind());
+        if (action == ReserveAction.RETRY) {
+            return false;
+        }
+        granted.takeDestinations(action, slot, reply.sbeRewind(), nowNs);
+        holdOrEnd(action, slot);
+        if (isQueued) {
+            queue.onReply(correlationId, version, reply.sbeRewind());
+        }
+        return true;
+    }
+
+    private void holdOrEnd(final ReserveAction action, final int slot) {
+        if (action == ReserveAction.DEFER) {
+            requests.hold(slot);
+        } else {
+            requests.end(slot);
+        }
+    }
+
+    // Held replies
+    // ----------------------------------------------------------------------------------------------------
+
+    boolean commit(final long correlationId, final int spaceClass, final long segmentBytes, final int chunk) {
+        final int slot = heldSlot(correlationId);
+        if (slot == RequestTable.NONE) {
+            return false;
+        }
+        final long version = requests.version(slot);
+        if (requests.kind(slot) == RequestKind.REPOSITION) {
+            ledger.addRx(version, chunk, spaceClass, 1, segmentBytes);
+        } else {
+            ledger.add(version, chunk, spaceClass, 1, segmentBytes);
+        }
+        return true;
+    }
+
+    boolean abandon(
+            final long correlationId,
+            final int spaceClass,
+            final long segmentBytes,
+            final int[] chunks,
+            final int from,
+            final int count,
+            final long nowNs) {
+        final int slot = heldSlot(correlationId);
+        if (slot == RequestTable.NONE) {
+            return false;
+        }
+        final boolean rx = requests.kind(slot) == RequestKind.REPOSITION;
+        for (int i = from; rx && i < from + count; i++) {
+            running.endLike(requests.version(slot), chunks[i], spaceClass, segmentBytes);
+        }
+        frees.giveBack(rx, requests.version(slot), spaceClass, segmentBytes, chunks, from, count, nowNs);
+        return true;
+    }
+
+    boolean settle(final long correlationId) {
+        final int slot = heldSlot(correlationId);
+        if (slot == RequestTable.NONE) {
+            return false;
+        }
+        requests.end(slot);
+        return true;
+    }
+
+    private int heldSlot(final long correlationId) {
+        final int slot = requests.find(correlationId);
+        return slot != RequestTable.NONE && requests.isHeld(slot) ? slot : RequestTable.NONE;
+    }
+
+    // No reply
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Ends the requests whose time is over; returns how many. */
+    int endExpired(final long nowNs) {
+        int ended = 0;
+        for (int slot = requests.oldestInFlight();
+                slot != RequestTable.NONE && requests.isExpired(slot, nowNs);
+                slot = requests.oldestInFlight()) {
+            endUnknown(slot);
+            ended++;
+        }
+        return ended;
+    }
+
+    /** Ends all requests in flight with an unknown outcome; returns whether any of them may have reserved something. */
+    boolean onDisconnected() {
+        boolean any = false;
+        for (int slot = requests.oldestInFlight(); slot != RequestTable.NONE; slot = requests.oldestInFlight()) {
+            any |= requests.kind(slot) != RequestKind.DELTA;
+            endUnknown(slot);
+        }
+        return any;
+    }
+
+    /**
+     * Another leader does not know what was in flight: what may be sent again waits for that until a deadline, the rest ends with an
+     * unknown outcome. Returns whether anything may have been reserved.
+     */
+    boolean onLeaderChange(final long nowNs) {
+        final long deadlineNs = nowNs + settings.requestTimeoutNs();
+        boolean any = false;
+        int slot = requests.oldestInFlight();
+        while (slot != RequestTable.NONE) {
+            final int next = requests.nextInFlight(slot);
+            any |= requests.kind(slot) != RequestKind.DELTA;
+            if (requests.kind(slot).isRepeatable()) {
+                loseGrants(requests.kind(slot));
+                requests.lose(slot, deadlineNs);
+            } else {
+                endUnknown(slot);
+            }
+            slot = next;
+        }
+        return any;
+    }
+
+    private void endUnknown(final int slot) {
+        final long correlationId = requests.correlationId(slot);
+        final RequestKind kind = requests.kind(slot);
+        final long version = requests.version(slot);
+        requests.end(slot);
+        loseGrants(kind);
+        if (kind == RequestKind.DELTA) {
+            deltas.onEnded(version, ResultCode.NULL_VAL, Reason.NONE, 0, 0);
+        } else if (queue.owns(correlationId)) {
+            queue.onEnded(correlationId);
+        } else if (kind != RequestKind.SILENT_FREE) {
+            listener.onUnknown(correlationId);
+        }
+    }
+
+    /** What was granted and never heard of holds slots. */
+    private void loseGrants(final RequestKind kind) {
+        if (kind == RequestKind.REPOSITION) {
+            running.lost();
+        }
+    }
+}
