@@ -7,6 +7,7 @@ import io.stowage.engine.command.CommandShape;
 import io.stowage.sim.scenario.SchemaIr;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.NearestName;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +66,7 @@ public final class CommandSchema {
 
     /** Adds a message's fields as an object, on one line. */
     void appendFields(final StringBuilder line, final DirectBuffer buffer, final int offset) {
-        header.wrap(buffer, offset);
-        OtfMessageDecoder.decode(
-                buffer,
-                offset + MessageHeaderDecoder.ENCODED_LENGTH,
-                header.version(),
-                header.blockLength(),
-                ir.getMessage(header.templateId()),
-                fields.to(line));
+        decode(buffer, offset, fields.to(line));
     }
 
     /** Why a frame cannot be decoded: {@link Reason#NONE} if it can. */
@@ -82,17 +76,41 @@ public final class CommandSchema {
 
     /** Tells a listener all fields of a frame that has no {@link #fault}. */
     void walk(final DirectBuffer buffer, final int offset, final int length, final TokenListener listener) {
-        final List<Token> tokens = tokens(buffer, offset, length);
-        if (tokens != null) {
-            header.wrap(buffer, offset);
-            OtfMessageDecoder.decode(
-                    buffer,
-                    offset + MessageHeaderDecoder.ENCODED_LENGTH,
-                    header.version(),
-                    header.blockLength(),
-                    tokens,
-                    listener);
+        if (tokens(buffer, offset, length) != null) {
+            decode(buffer, offset, listener);
         }
+    }
+
+    private void decode(final DirectBuffer buffer, final int offset, final TokenListener listener) {
+        header.wrap(buffer, offset);
+        OtfMessageDecoder.decode(
+                buffer,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                header.version(),
+                header.blockLength(),
+                ir.getMessage(header.templateId()),
+                listener);
+    }
+
+    /** The text in a field of characters: UTF-8, up to the first zero. */
+    static String text(final DirectBuffer buffer, final int index, final int fieldLength) {
+        int length = 0;
+        while (length < fieldLength && buffer.getByte(index + length) != 0) {
+            length++;
+        }
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(index, bytes);
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** The name of a value in the enumeration between two tokens; null if it has none. */
+    static @Nullable String enumName(final List<Token> tokens, final int from, final int to, final long value) {
+        for (int i = from + 1; i < to; i++) {
+            if (tokens.get(i).encoding().constValue().longValue() == value) {
+                return tokens.get(i).name();
+            }
+        }
+        return null;
     }
 
     /** All tokens of all messages that a log may hold. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.ir.Token;
-import uk.co.real_logic.sbe.otf.TokenListener;
+import uk.co.real_logic.sbe.otf.AbstractTokenListener;
 import uk.co.real_logic.sbe.otf.Types;
 
 /** Which entries are wanted: of a command, of or about an extent manager, of or about a chunk. What is not said is not looked at. */
@@ -50,7 +50,7 @@ final class EntryFilter {
     }
 
     /** Whether a message mentions what is looked for: as its sender, or in a field at any depth. */
-    private final class Mentions implements TokenListener {
+    private final class Mentions extends AbstractTokenListener {
         private boolean hasEm;
         private boolean hasChunk;
         private long sender;
@@ -97,37 +97,5 @@ final class EntryFilter {
                 sender = 0;
             }
         }
-
-        @Override
-        public void onBeginMessage(final Token token) {}
-
-        @Override
-        public void onEndMessage(final Token token) {}
-
-        @Override
-        public void onBitSet(
-                final Token field,
-                final DirectBuffer buffer,
-                final int index,
-                final List<Token> tokens,
-                final int from,
-                final int to,
-                final int version) {}
-
-        @Override
-        public void onBeginComposite(final Token field, final List<Token> tokens, final int from, final int to) {}
-
-        @Override
-        public void onGroupHeader(final Token token, final int count) {}
-
-        @Override
-        public void onBeginGroup(final Token token, final int index, final int count) {}
-
-        @Override
-        public void onEndGroup(final Token token, final int index, final int count) {}
-
-        @Override
-        public void onVarData(
-                final Token field, final DirectBuffer buffer, final int index, final int length, final Token type) {}
     }
 }

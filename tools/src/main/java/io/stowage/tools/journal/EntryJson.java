@@ -1,7 +1,7 @@
 package io.stowage.tools.journal;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.PrimitiveValue;
@@ -47,7 +47,7 @@ final class EntryJson implements TokenListener {
         if (fixed != null) {
             Types.appendAsJsonString(json, fixed, type.encoding());
         } else if (length > 1 && type.encoding().primitiveType() == PrimitiveType.CHAR) {
-            text(buffer, index, length);
+            quoted(CommandSchema.text(buffer, index, length));
         } else if (length == 1) {
             Types.appendAsJsonString(json, buffer, index, type.encoding());
         } else {
@@ -61,16 +61,6 @@ final class EntryJson implements TokenListener {
             }
             json.append(']');
         }
-    }
-
-    private void text(final DirectBuffer buffer, final int index, final int most) {
-        int length = 0;
-        while (length < most && buffer.getByte(index + length) != 0) {
-            length++;
-        }
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(index, bytes);
-        quoted(new String(bytes, StandardCharsets.UTF_8));
     }
 
     private void quoted(final String text) {
@@ -92,13 +82,7 @@ final class EntryJson implements TokenListener {
         final long value = field.isOptionalEncoding() && version < field.version()
                 ? tokens.get(from + 1).encoding().applicableNullValue().longValue()
                 : Types.getLong(buffer, index, tokens.get(from + 1).encoding());
-        String known = "null";
-        for (int i = from + 1; i < to; i++) {
-            if (tokens.get(i).encoding().constValue().longValue() == value) {
-                known = tokens.get(i).name();
-                break;
-            }
-        }
+        final String known = Objects.requireNonNullElse(CommandSchema.enumName(tokens, from, to, value), "null");
         json.append('"').append(known).append('"');
     }
 

@@ -2,21 +2,21 @@ package io.stowage.tools.journal;
 
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.tools.output.Printable;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.ir.Token;
-import uk.co.real_logic.sbe.otf.TokenListener;
+import uk.co.real_logic.sbe.otf.AbstractTokenListener;
 import uk.co.real_logic.sbe.otf.Types;
 
 /**
  * The fields of a message for people: who sends, or how it ended; then {@code name=value}, groups in brackets. Zeros, no, and
  * what was not given are left out, and of the header what only machines need.
  */
-final class EntryWords implements TokenListener {
+final class EntryWords extends AbstractTokenListener {
     private static final Set<String> HEADERS = Set.of("CommandHeader", "ReplyHeader");
     private static final String ADDRESS = "IpAddress";
     private static final Set<String> NOTHING = Set.of("0", "FALSE");
@@ -47,11 +47,6 @@ final class EntryWords implements TokenListener {
     }
 
     @Override
-    public void onEndMessage(final Token token) {
-        // Nothing follows.
-    }
-
-    @Override
     public void onEncoding(
             final Token field, final DirectBuffer buffer, final int index, final Token type, final int version) {
         if (isHeader) {
@@ -61,7 +56,9 @@ final class EntryWords implements TokenListener {
         } else if (isAddress) {
             address(Types.getLong(buffer, index, type.encoding()), type.name());
         } else if (type.arrayLength() > 1) {
-            array(field, buffer, index, type);
+            if (type.encoding().primitiveType() == PrimitiveType.CHAR) {
+                tell(field, CommandSchema.text(buffer, index, type.arrayLength()));
+            }
         } else {
             final StringBuilder value = new StringBuilder();
             Types.appendAsString(value, buffer, index, type.encoding());
@@ -77,20 +74,6 @@ final class EntryWords implements TokenListener {
         }
     }
 
-    private void array(final Token field, final DirectBuffer buffer, final int index, final Token type) {
-        if (type.encoding().primitiveType() == PrimitiveType.CHAR) {
-            int length = 0;
-            while (length < type.arrayLength() && buffer.getByte(index + length) != 0) {
-                length++;
-            }
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(index, bytes);
-            if (length > 0) {
-                tell(field, new String(bytes, StandardCharsets.UTF_8));
-            }
-        }
-    }
-
     @Override
     public void onEnum(
             final Token field,
@@ -101,12 +84,8 @@ final class EntryWords implements TokenListener {
             final int to,
             final int version) {
         final long value = Types.getLong(buffer, index, tokens.get(from + 1).encoding());
-        String name = Long.toString(value);
-        for (int i = from + 1; i < to; i++) {
-            if (tokens.get(i).encoding().constValue().longValue() == value) {
-                name = tokens.get(i).name();
-            }
-        }
+        final String name =
+                Objects.requireNonNullElse(CommandSchema.enumName(tokens, from, to, value), Long.toString(value));
         if (!isHeader) {
             tell(isComposite ? tokens.get(from) : field, name);
         } else if (!name.equals("NONE")) {

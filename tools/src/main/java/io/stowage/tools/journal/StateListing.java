@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -131,61 +132,26 @@ public final class StateListing {
     }
 
     private int encode(final Engine engine, final Kind kind, final long after) {
-        query.setMemory(0, QUERY_LENGTH, (byte) 0);
-        return MessageHeaderEncoder.ENCODED_LENGTH
-                + switch (kind) {
-                    case SETTING -> {
-                        final ConfigQueryEncoder config = Blank.message(new ConfigQueryEncoder(), query, header);
-                        address(engine, config.header());
-                        yield config.encodedLength();
-                    }
-                    case MEMBER -> {
-                        final MemberListQueryEncoder members =
-                                Blank.message(new MemberListQueryEncoder(), query, header);
-                        address(engine, members.header());
-                        yield members.encodedLength();
-                    }
-                    case LICENCE -> {
-                        final LicenceQueryEncoder licence = Blank.message(new LicenceQueryEncoder(), query, header);
-                        address(engine, licence.header());
-                        yield licence.encodedLength();
-                    }
-                    case DOMAIN -> {
-                        final TopologyQueryEncoder topology = Blank.message(new TopologyQueryEncoder(), query, header);
-                        address(engine, topology.header());
-                        yield topology.after(after).encodedLength();
-                    }
-                    case NODE -> {
-                        final NodesQueryEncoder nodes = Blank.message(new NodesQueryEncoder(), query, header);
-                        address(engine, nodes.header());
-                        yield nodes.after(after).encodedLength();
-                    }
-                    case POOL -> {
-                        final PoolsQueryEncoder pools = Blank.message(new PoolsQueryEncoder(), query, header);
-                        address(engine, pools.header());
-                        yield pools.after(after).encodedLength();
-                    }
-                    case CHUNK -> {
-                        final ChunksQueryEncoder chunks = Blank.message(new ChunksQueryEncoder(), query, header);
-                        address(engine, chunks.header());
-                        yield chunks.after(after).encodedLength();
-                    }
-                    case EM -> {
-                        final EmsQueryEncoder ems = Blank.message(new EmsQueryEncoder(), query, header);
-                        address(engine, ems.header());
-                        yield ems.after(after).encodedLength();
-                    }
-                    case SPACE -> {
-                        final SpaceQueryEncoder space = Blank.message(new SpaceQueryEncoder(), query, header);
-                        address(engine, space.header());
-                        yield space.after(after).encodedLength();
-                    }
-                };
-    }
-
-    private static void address(final Engine engine, final CommandHeaderEncoder command) {
-        command.clusterHigh(engine.clusterHigh())
+        final MessageEncoderFlyweight message = switch (kind) {
+            case SETTING -> begin(new ConfigQueryEncoder());
+            case MEMBER -> begin(new MemberListQueryEncoder());
+            case LICENCE -> begin(new LicenceQueryEncoder());
+            case DOMAIN -> begin(new TopologyQueryEncoder()).after(after);
+            case NODE -> begin(new NodesQueryEncoder()).after(after);
+            case POOL -> begin(new PoolsQueryEncoder()).after(after);
+            case CHUNK -> begin(new ChunksQueryEncoder()).after(after);
+            case EM -> begin(new EmsQueryEncoder()).after(after);
+            case SPACE -> begin(new SpaceQueryEncoder()).after(after);
+        };
+        new CommandHeaderEncoder()
+                .wrap(query, MessageHeaderEncoder.ENCODED_LENGTH)
+                .clusterHigh(engine.clusterHigh())
                 .clusterLow(engine.clusterLow())
                 .role(Role.OPERATOR);
+        return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
+    }
+
+    private <E extends MessageEncoderFlyweight> E begin(final E message) {
+        return Blank.message(message, query, header);
     }
 }
