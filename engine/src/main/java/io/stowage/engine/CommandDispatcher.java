@@ -5,6 +5,7 @@ import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.chunk.ChunkCommands;
 import io.stowage.engine.chunk.ChunkPlaces;
 import io.stowage.engine.chunk.ChunkStates;
@@ -49,6 +50,7 @@ import io.stowage.engine.space.Reservations;
 import io.stowage.engine.space.Settlement;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.PoolCommands;
@@ -63,6 +65,7 @@ final class CommandDispatcher {
     private static final long ALL_SESSIONS = 0;
 
     private final Tables tables;
+    private final CandidateIndex candidates;
     private final Replies replies;
     private final ClusterCommands clusterCommands;
     private final Capabilities capabilities;
@@ -98,167 +101,70 @@ final class CommandDispatcher {
     private final TickDecoder tick = new TickDecoder();
     private final SessionClosedDecoder sessionClosed = new SessionClosedDecoder();
 
-    CommandDispatcher(final Tables tables, final Replies replies) {
+    CommandDispatcher(final Tables tables, final CandidateIndex candidates, final Replies replies) {
         this.tables = tables;
+        this.candidates = candidates;
         this.replies = replies;
-        final Topology topology = new Topology(
-                tables.cluster, tables.domains, tables.nodes, tables.nodeHealth, tables.candidates, replies);
-        accounting = new SpaceAccounting(tables.chunkSpace, tables.cluster, tables.limits, tables.candidates);
-        reservations = new Reservations(tables.ems, tables.reservations, accounting);
+        final Topology topology = new Topology(tables, candidates, replies);
+        accounting = new SpaceAccounting(tables, candidates);
+        reservations = new Reservations(tables, accounting);
         final Settlement settlement = new Settlement(tables.chunkSpace, accounting);
-        readiness = new Readiness(tables.cluster, tables.chunks, tables.ems, replies);
-        widths = new ExtentWidths(tables.cluster, tables.ems, tables.pools, tables.extentWidths);
-        reports = new Reports(
-                tables.ems,
-                tables.chunks,
-                tables.chunkSpace,
-                tables.spaceRows,
-                tables.stagedRows,
-                tables.openReports,
-                tables.takenChanges,
-                reservations,
-                settlement,
-                readiness,
-                widths);
-        slots = new Slots(
-                tables.cluster,
-                tables.chunks,
-                tables.ems,
-                tables.repositions,
-                tables.slotWaiters,
-                tables.candidates,
-                replies);
-        quotas = new Quotas(tables.cluster, tables.config, tables.chunks, tables.ems, tables.quotas, replies);
-        chunkStates = new ChunkStates(
-                tables.cluster, tables.chunks, tables.nodes, tables.candidates, tables.troubles, replies);
-        diskGone = new DiskGoneCommand(tables.nodes, tables.chunks, chunkStates, tables.troubles, replies);
-        clusterCommands = new ClusterCommands(
-                tables.cluster, tables.config, tables.chunks, tables.limits, tables.candidates, replies);
-        capabilities = new Capabilities(tables.cluster, tables.config, tables.chunks, tables.ems, replies);
+        readiness = new Readiness(tables, replies);
+        widths = new ExtentWidths(tables);
+        reports = new Reports(tables, reservations, settlement, readiness, widths);
+        slots = new Slots(tables, candidates, replies);
+        quotas = new Quotas(tables, replies);
+        chunkStates = new ChunkStates(tables, candidates, replies);
+        diskGone = new DiskGoneCommand(tables, chunkStates, replies);
+        clusterCommands = new ClusterCommands(tables, candidates, replies);
+        capabilities = new Capabilities(tables, replies);
         memberList = new MemberListCommand(tables.members, replies);
-        final Renumbering renumbering =
-                new Renumbering(tables.cluster, tables.config, tables.nodes, tables.chunks, topology);
-        nodeCommands = new NodeCommands(tables.cluster, topology, tables.nodes, renumbering, tables.troubles, replies);
-        poolCommands = new PoolCommands(tables.cluster, tables.pools, replies);
-        isolationCommands = new IsolationCommands(tables.chunks, tables.nodes, chunkStates, replies);
-        places = new ChunkPlaces(tables.chunks, tables.nodes, tables.nodeHealth, chunkStates, isolationCommands);
-        registerChunk = new RegisterChunkCommand(
-                tables.cluster,
-                topology,
-                tables.nodes,
-                tables.pools,
-                tables.chunks,
-                places,
-                accounting,
-                tables.troubles,
-                replies);
+        final Renumbering renumbering = new Renumbering(tables, topology);
+        nodeCommands = new NodeCommands(tables, topology, renumbering, replies);
+        poolCommands = new PoolCommands(tables, replies);
+        isolationCommands = new IsolationCommands(tables, chunkStates, replies);
+        places = new ChunkPlaces(tables, chunkStates, isolationCommands);
+        registerChunk = new RegisterChunkCommand(tables, topology, places, accounting, replies);
         chunkCommands = new ChunkCommands(
-                tables.cluster,
+                tables,
                 topology,
-                tables.nodes,
                 nodeCommands,
-                tables.pools,
-                tables.chunks,
                 chunkStates,
                 accounting,
-                tables.candidates,
+                candidates,
                 reports,
                 slots,
                 quotas,
                 places,
                 replies);
-        keepAlive = new KeepAliveCommand(
-                tables.cluster, tables.chunks, chunkStates, accounting, tables.candidates, tables.nodeHealth, replies);
-        quietKeepAlive = new QuietKeepAlive(tables.cluster, tables.chunks, accounting, tables.nodeHealth, keepAlive);
-        peerCommands =
-                new PeerCommands(tables.cluster, tables.chunks, tables.nodes, tables.nodeHealth, tables.rings, replies);
-        final NetworkWatch network = new NetworkWatch(
-                tables.cluster,
-                tables.config,
-                tables.chunks,
-                tables.nodes,
-                tables.nodeHealth,
-                tables.rings,
-                tables.domains.capacity(),
-                isolationCommands);
-        silenceWatch = new SilenceWatch(
-                tables.cluster,
-                tables.config,
-                tables.chunks,
-                tables.nodes,
-                tables.ems,
-                chunkStates,
-                isolationCommands,
-                network);
+        keepAlive = new KeepAliveCommand(tables, chunkStates, accounting, candidates, replies);
+        quietKeepAlive = new QuietKeepAlive(tables, accounting, keepAlive);
+        peerCommands = new PeerCommands(tables, replies);
+        final NetworkWatch network = new NetworkWatch(tables, isolationCommands);
+        silenceWatch = new SilenceWatch(tables, chunkStates, isolationCommands, network);
         senders = new ExtentManagers(tables.ems, replies);
-        extentManagerCommands = new ExtentManagerCommands(
-                tables.cluster, tables.config, senders, tables.ems, readiness, reports, slots, quotas, replies);
-        placement = new Placement(
-                tables.cluster,
-                tables.config,
-                tables.chunks,
-                tables.nodes,
-                tables.chunkSpace,
-                tables.limits,
-                tables.candidates);
-        speculation = new Speculation(tables.cluster, tables.candidates, placement);
-        final FunnelCount funnel = new FunnelCount(tables.chunks, tables.candidates, placement);
-        final Grant grant = new Grant(reservations, tables.candidates);
+        extentManagerCommands = new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, replies);
+        placement = new Placement(tables, candidates);
+        speculation = new Speculation(tables.cluster, candidates, placement);
+        final FunnelCount funnel = new FunnelCount(tables.chunks, candidates, placement);
+        final Grant grant = new Grant(reservations, candidates);
         final ReservationSteps steps = new ReservationSteps(senders, tables.ems, readiness, grant, replies);
         final NominalSize nominalSize = new NominalSize(tables.config);
         allocationCommands = new AllocationCommands(
                 steps,
-                new AllocationItem(
-                        tables.cluster,
-                        nominalSize,
-                        tables.pools,
-                        tables.domains,
-                        tables.chunks,
-                        widths,
-                        tables.headroom,
-                        tables.formerLimit,
-                        grant,
-                        placement,
-                        speculation,
-                        funnel),
+                new AllocationItem(tables, nominalSize, widths, candidates, grant, placement, speculation, funnel),
                 replies);
         repositionCommands = new RepositionCommands(
-                tables.cluster,
+                tables,
                 senders,
-                tables.ems,
                 slots,
                 steps,
-                new RepositionItem(
-                        tables.cluster,
-                        nominalSize,
-                        slots,
-                        tables.nodeHealth,
-                        tables.chunks,
-                        tables.nodes,
-                        tables.domains,
-                        grant,
-                        placement,
-                        funnel),
+                new RepositionItem(tables, nominalSize, slots, grant, placement, funnel),
                 replies);
-        final Repeats repeats = new Repeats(tables.cluster, tables.takenChanges);
-        freeCommands = new FreeCommands(senders, tables.ems, tables.chunks, reservations, repeats, replies);
-        deltaCommands = new DeltaCommands(
-                senders,
-                tables.ems,
-                tables.chunks,
-                new Deltas(tables.ems, tables.chunks, tables.spaceRows, settlement),
-                repeats,
-                replies);
-        reportCommands = new ReportCommands(
-                tables.cluster,
-                senders,
-                tables.ems,
-                tables.chunks,
-                tables.stagedRows,
-                tables.openReports,
-                reports,
-                tables.troubles,
-                replies);
+        final Repeats repeats = new Repeats(tables);
+        freeCommands = new FreeCommands(tables, senders, reservations, repeats, replies);
+        deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), repeats, replies);
+        reportCommands = new ReportCommands(tables, senders, reports, replies);
         poolCommands.createDefault();
     }
 
@@ -335,7 +241,7 @@ final class CommandDispatcher {
         clusterCommands.raiseLevel(command);
         if (before < RulesLevel.V0_3 && tables.cluster.level() >= RulesLevel.V0_3) {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
-            tables.candidates.invalidate();
+            candidates.invalidate();
             if (before < RulesLevel.V0_2) {
                 capabilities.forget();
             }
@@ -435,6 +341,6 @@ final class CommandDispatcher {
         quotas.verify();
         chunkStates.verify();
         places.verify();
-        tables.candidates.verify();
+        candidates.verify();
     }
 }

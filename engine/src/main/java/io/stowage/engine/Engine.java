@@ -2,14 +2,17 @@ package io.stowage.engine;
 
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.wire.Templates;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.explain.Explainer;
 import io.stowage.engine.explain.Explanation;
+import io.stowage.engine.former.FormerHeadroom;
 import io.stowage.engine.placement.PlacementTrace;
 import io.stowage.engine.query.QueryDispatcher;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.engine.table.RowTable;
 import java.lang.foreign.MemorySegment;
@@ -26,6 +29,7 @@ import org.agrona.DirectBuffer;
 public final class Engine implements AutoCloseable {
 
     private final Tables tables;
+    private final CandidateIndex candidates;
     private final CommandDispatcher commands;
     private final QueryDispatcher queries;
     private final CommandContext command = new CommandContext();
@@ -46,24 +50,9 @@ public final class Engine implements AutoCloseable {
     public Engine(final Limits limits, final int level) {
         final Replies replies = new Replies();
         tables = new Tables(limits);
-        commands = new CommandDispatcher(tables, replies);
-        queries = new QueryDispatcher(
-                replies,
-                tables.cluster,
-                tables.config,
-                tables.members,
-                tables.domains,
-                tables.nodes,
-                tables.pools,
-                tables.chunks,
-                tables.chunkSpace,
-                tables.ems,
-                tables.repositions,
-                tables.quotas,
-                tables.nodeHealth,
-                tables.troubles,
-                tables.measure(),
-                tables::hash);
+        candidates = new CandidateIndex(tables, FormerHeadroom::new);
+        commands = new CommandDispatcher(tables, candidates, replies);
+        queries = new QueryDispatcher(tables, replies, candidates);
         tables.cluster.level(level);
         tables.config.level(level);
     }
@@ -112,7 +101,7 @@ public final class Engine implements AutoCloseable {
             final int length,
             final long extent) {
         commands.speculation().forget(); // what was chosen ahead was not traced
-        final Explainer explainer = tables.explainer(commands.placement(), extent);
+        final Explainer explainer = new Explainer(tables, candidates, commands.placement(), extent);
         explainer.read(buffer, offset, length);
         commands.placement().trace(explainer);
         try {
@@ -289,6 +278,7 @@ public final class Engine implements AutoCloseable {
     public void load(final DirectBuffer source, final int offset, final int length) {
         final SnapshotLoader loader = new SnapshotLoader(source, offset, length);
         loader.load(tables);
+        candidates.invalidate();
         commands.speculation().forget();
         position = loader.position();
         timestampMs = loader.timestampMs();

@@ -1,5 +1,6 @@
 package io.stowage.engine;
 
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TooManyRowsException;
 import java.nio.ByteOrder;

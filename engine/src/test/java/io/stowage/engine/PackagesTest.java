@@ -26,6 +26,7 @@ class PackagesTest {
 
     /** Packages that may change a table, beside the tables' own and the engine, which loads a snapshot. */
     private static final Map<String, List<String>> WRITERS = Map.ofEntries(
+            Map.entry("Tables", List.of()),
             Map.entry("ClusterTable", List.of("cluster", "topology", "chunk", "space", "placement", "slots")),
             Map.entry("ConfigTable", List.of("cluster")),
             Map.entry("MemberListTable", List.of("cluster")),
@@ -82,7 +83,7 @@ class PackagesTest {
 
     private static boolean isTable(final JavaClass each) {
         return each.getPackageName().equals(ENGINE + ".state")
-                && each.getSimpleName().endsWith("Table");
+                && each.getSimpleName().matches(".*Tables?");
     }
 
     /** What returns nothing changes something, unless it copies out of the table. */

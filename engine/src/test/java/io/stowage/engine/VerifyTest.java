@@ -9,7 +9,10 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.engine.SpaceTwin.Amount;
 import io.stowage.engine.SpaceTwin.Place;
 import io.stowage.engine.SpaceWire.Item;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.former.FormerHeadroom;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Damage;
 import io.stowage.engine.table.RowTable;
 import java.util.List;
@@ -26,7 +29,8 @@ class VerifyTest {
     private final EngineFixture fixture = new EngineFixture();
     private final SpaceWire wire = new SpaceWire(fixture);
     private final Tables tables = new Tables(Limits.small());
-    private final CommandDispatcher dispatcher = new CommandDispatcher(tables, new Replies());
+    private final CommandDispatcher dispatcher =
+            new CommandDispatcher(tables, new CandidateIndex(tables, FormerHeadroom::new), new Replies());
 
     @BeforeEach
     void anEngineInWhichEverythingIsInUse() {

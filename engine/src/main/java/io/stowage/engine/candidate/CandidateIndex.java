@@ -5,8 +5,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
-import io.stowage.engine.state.SpaceLimits;
-import io.stowage.engine.table.TableMemory;
+import io.stowage.engine.state.Tables;
 
 /**
  * Which chunks can take a segment, for every set of limits, in the order of the topology.
@@ -36,27 +35,18 @@ public final class CandidateIndex {
     private long statesChanged;
 
     /** Takes the memory. */
-    public CandidateIndex(
-            final TableMemory memory,
-            final ChunkTable chunks,
-            final ConfigTable config,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final TopologyOrder order,
-            final RebuildHeadroom headroom,
-            final FormerLimit former,
-            final PoolFill fill) {
-        this.chunks = chunks;
-        this.config = config;
-        this.space = space;
-        eligibility = new ChunkEligibility(chunks, space, limits);
-        this.order = order;
-        this.headroom = headroom;
-        this.former = former;
-        this.fill = fill;
-        views = new CandidateViews(memory, order, eligibility, chunks.capacity());
-        allRooms = new RoomIndex(memory, order, eligibility, chunks.capacity());
-        slots = new FreeSlots(memory, chunks, config, eligibility);
+    public CandidateIndex(final Tables tables, final FormerLimit.Factory formerLimit) {
+        chunks = tables.chunks;
+        config = tables.config;
+        space = tables.chunkSpace;
+        eligibility = new ChunkEligibility(tables);
+        order = new TopologyOrder(tables.memory, chunks, tables.nodes, tables.domains, tables.pools.capacity());
+        fill = new PoolFill(order.pools());
+        headroom = new RebuildHeadroom(tables, order, fill);
+        former = formerLimit.create(tables, order, fill);
+        views = new CandidateViews(tables.memory, order, eligibility, chunks.capacity());
+        allRooms = new RoomIndex(tables.memory, order, eligibility, chunks.capacity());
+        slots = new FreeSlots(tables, eligibility);
     }
 
     /** The topology or the configuration changed, or the tables were loaded: all is made anew before the next decision. */
@@ -258,6 +248,16 @@ public final class CandidateIndex {
     /** {@return what the pools have and hold, as of the last {@link #prepare} and what changed since} */
     public PoolFill fill() {
         return fill;
+    }
+
+    /** {@return the limit of new data} */
+    public RebuildHeadroom headroom() {
+        return headroom;
+    }
+
+    /** {@return the limit of new data by the rules of levels 1 and 2} */
+    public FormerLimit former() {
+        return former;
     }
 
     /** {@return how often the state, the tiers or the capacity of any chunk has changed} */

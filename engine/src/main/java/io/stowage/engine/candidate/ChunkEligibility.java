@@ -5,6 +5,7 @@ import io.stowage.codecs.Health;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 
 /** Whether a chunk may take a segment, of which size, and what it is weighed and compared by, as the tables tell it. */
 final class ChunkEligibility {
@@ -13,10 +14,10 @@ final class ChunkEligibility {
     private final SpaceLimits limits;
     private long extentBytes;
 
-    ChunkEligibility(final ChunkTable chunks, final ChunkSpaceTable space, final SpaceLimits limits) {
-        this.chunks = chunks;
-        this.space = space;
-        this.limits = limits;
+    ChunkEligibility(final Tables tables) {
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        limits = tables.limits;
     }
 
     /** Room that is ample: for a whole extent. */

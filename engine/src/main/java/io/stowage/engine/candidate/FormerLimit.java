@@ -1,10 +1,18 @@
 package io.stowage.engine.candidate;
 
+import io.stowage.engine.state.Tables;
+
 /**
  * The limit of new data by the rules of levels 1 and 2, for logs that were decided by them. It goes by what each chunk holds, so it hears of every change; from level 3 on
  * it does nothing.
  */
 public interface FormerLimit extends NewDataLimit {
+    /** Makes one: the former rules stand in a package that uses this one. */
+    @FunctionalInterface
+    interface Factory {
+        FormerLimit create(Tables tables, TopologyOrder order, PoolFill fill);
+    }
+
     /** Starts anew: chunks are added one by one. */
     void clear();
 

@@ -4,7 +4,7 @@ import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
-import io.stowage.engine.table.TableMemory;
+import io.stowage.engine.state.Tables;
 
 /**
  * How many more repositions each chunk may run, in the order of the topology: where nearly all slots are taken, draws miss, and the chunk with the most
@@ -18,15 +18,11 @@ public final class FreeSlots {
     private final ChunkEligibility eligibility;
     private final MaxTree free;
 
-    FreeSlots(
-            final TableMemory memory,
-            final ChunkTable chunks,
-            final ConfigTable config,
-            final ChunkEligibility eligibility) {
-        this.chunks = chunks;
-        this.config = config;
+    FreeSlots(final Tables tables, final ChunkEligibility eligibility) {
+        chunks = tables.chunks;
+        config = tables.config;
         this.eligibility = eligibility;
-        free = new MaxTree(memory, 1, chunks.capacity());
+        free = new MaxTree(tables.memory, 1, chunks.capacity());
     }
 
     /**

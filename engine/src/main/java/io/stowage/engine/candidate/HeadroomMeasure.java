@@ -10,6 +10,7 @@ import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
@@ -83,33 +84,17 @@ public final class HeadroomMeasure {
         }
     }
 
-    /**
-     * Ties the tables together.
-     *
-     * @param former the same by the rules of before.
-     * @param config with the domain that may be lost.
-     */
-    public HeadroomMeasure(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
-            final PoolTable pools,
-            final ExtentWidthTable widths,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final CandidateIndex index,
-            final RebuildHeadroom headroom,
-            final FormerLimit former,
-            final ConfigTable config) {
-        this.cluster = cluster;
-        this.chunks = chunks;
-        this.pools = pools;
-        this.widths = widths;
-        this.space = space;
-        this.limits = limits;
+    public HeadroomMeasure(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        pools = tables.pools;
+        widths = tables.extentWidths;
+        space = tables.chunkSpace;
+        limits = tables.limits;
+        config = tables.config;
         this.index = index;
-        this.headroom = headroom;
-        this.former = former;
-        this.config = config;
+        headroom = index.headroom();
+        former = index.former();
         order = index.order();
         sizes = new long[chunks.capacity()];
         sorted = new long[chunks.capacity()];

@@ -8,6 +8,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
@@ -79,23 +80,12 @@ public final class RebuildHeadroom implements NewDataLimit {
     private final long[] rooms;
     private Level level = Level.NONE;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param pools at most.
-     */
-    public RebuildHeadroom(
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final ExtentWidthTable widths,
-            final TopologyOrder order,
-            final PoolFill fill,
-            final int pools) {
-        this.config = config;
-        this.chunks = chunks;
-        this.space = space;
-        this.widths = widths;
+    RebuildHeadroom(final Tables tables, final TopologyOrder order, final PoolFill fill) {
+        final int pools = order.pools();
+        config = tables.config;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        widths = tables.extentWidths;
         this.order = order;
         this.fill = fill;
         usable = new UsableCapacity(order, (position, tier) -> space.capacity(order.chunk(position), tier));

@@ -19,6 +19,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.Topology;
@@ -51,12 +52,9 @@ public final class ChunkCommands {
      * @param slots      that a chunk must not hold when it goes.
      */
     public ChunkCommands(
-            final ClusterTable cluster,
+            final Tables tables,
             final Topology topology,
-            final NodeTable nodes,
             final NodeCommands nodeCommands,
-            final PoolTable pools,
-            final ChunkTable chunks,
             final ChunkStates states,
             final SpaceAccounting accounting,
             final CandidateIndex candidates,
@@ -65,12 +63,12 @@ public final class ChunkCommands {
             final Quotas quotas,
             final ChunkPlaces places,
             final Replies replies) {
-        this.cluster = cluster;
+        cluster = tables.cluster;
+        nodes = tables.nodes;
+        pools = tables.pools;
+        chunks = tables.chunks;
         this.topology = topology;
-        this.nodes = nodes;
         this.nodeCommands = nodeCommands;
-        this.pools = pools;
-        this.chunks = chunks;
         this.states = states;
         this.accounting = accounting;
         this.candidates = candidates;

@@ -7,6 +7,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** On which node each chunk stands. An address is a property that changes: who a chunk is, its disk says. */
@@ -20,20 +21,10 @@ public final class ChunkPlaces {
     private final ChunkStates states;
     private final IsolationCommands isolation;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param paths with the chunks that speak for nodes, and the nodes that are isolated.
-     */
-    public ChunkPlaces(
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final NodeHealthTable paths,
-            final ChunkStates states,
-            final IsolationCommands isolation) {
-        this.chunks = chunks;
-        this.nodes = nodes;
-        this.paths = paths;
+    public ChunkPlaces(final Tables tables, final ChunkStates states, final IsolationCommands isolation) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        paths = tables.nodeHealth;
         this.states = states;
         this.isolation = isolation;
     }

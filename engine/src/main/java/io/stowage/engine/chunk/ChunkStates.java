@@ -17,6 +17,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 
 /**
@@ -43,22 +44,11 @@ public final class ChunkStates {
     private final ChunkStateChangedEncoder stateChanged = new ChunkStateChangedEncoder();
     private final LeaseOwnerHintEncoder leaseHint = new LeaseOwnerHintEncoder();
 
-    /**
-     * Ties the tables together.
-     *
-     * @param troubles to settle when a disk is back.
-     */
-    public ChunkStates(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final CandidateIndex candidates,
-            final Troubles troubles,
-            final Replies replies) {
-        this.troubles = troubles;
-        this.cluster = cluster;
-        this.chunks = chunks;
-        this.nodes = nodes;
+    public ChunkStates(final Tables tables, final CandidateIndex candidates, final Replies replies) {
+        troubles = tables.troubles;
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
         this.candidates = candidates;
         this.replies = replies;
     }

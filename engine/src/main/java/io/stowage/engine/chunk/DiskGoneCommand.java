@@ -7,6 +7,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
@@ -21,16 +22,11 @@ public final class DiskGoneCommand {
     private final Replies replies;
     private final DiskGoneDecoder diskGone = new DiskGoneDecoder();
 
-    public DiskGoneCommand(
-            final NodeTable nodes,
-            final ChunkTable chunks,
-            final ChunkStates states,
-            final Troubles troubles,
-            final Replies replies) {
-        this.nodes = nodes;
-        this.chunks = chunks;
+    public DiskGoneCommand(final Tables tables, final ChunkStates states, final Replies replies) {
+        nodes = tables.nodes;
+        chunks = tables.chunks;
+        troubles = tables.troubles;
         this.states = states;
-        this.troubles = troubles;
         this.replies = replies;
     }
 

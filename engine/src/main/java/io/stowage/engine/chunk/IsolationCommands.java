@@ -11,6 +11,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** Maintenance of nodes, sub-health of chunks by hand, and the operator's word that a silent chunk is lost. */
@@ -23,10 +24,9 @@ public final class IsolationCommands {
     private final IsolateDecoder isolate = new IsolateDecoder();
     private final DeclareLostDecoder declareLost = new DeclareLostDecoder();
 
-    public IsolationCommands(
-            final ChunkTable chunks, final NodeTable nodes, final ChunkStates states, final Replies replies) {
-        this.chunks = chunks;
-        this.nodes = nodes;
+    public IsolationCommands(final Tables tables, final ChunkStates states, final Replies replies) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
         this.states = states;
         this.replies = replies;
     }

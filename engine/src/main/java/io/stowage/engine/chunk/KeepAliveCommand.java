@@ -21,6 +21,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** A chunk is alive: takes over what it measured, and answers with the fence. Checked whole before anything changes. */
@@ -41,19 +42,17 @@ public final class KeepAliveCommand {
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
 
     public KeepAliveCommand(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
+            final Tables tables,
             final ChunkStates states,
             final SpaceAccounting accounting,
             final CandidateIndex candidates,
-            final NodeHealthTable paths,
             final Replies replies) {
-        this.cluster = cluster;
-        this.chunks = chunks;
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        paths = tables.nodeHealth;
         this.states = states;
         this.accounting = accounting;
         this.candidates = candidates;
-        this.paths = paths;
         this.replies = replies;
     }
 

@@ -8,6 +8,7 @@ import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -44,33 +45,20 @@ public final class NetworkWatch {
     private final int[] badInRack;
     private final int[] knownInRack;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param config with the share that may be isolated.
-     */
-    public NetworkWatch(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final NodeHealthTable health,
-            final ProbeRings rings,
-            final int domains,
-            final IsolationCommands isolation) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.nodes = nodes;
-        this.health = health;
-        this.rings = rings;
+    public NetworkWatch(final Tables tables, final IsolationCommands isolation) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        health = tables.nodeHealth;
+        rings = tables.rings;
         this.isolation = isolation;
         watchers = new int[nodes.capacity()];
         heard = new double[nodes.capacity()];
         complaining = new double[nodes.capacity()];
         candidates = new int[nodes.capacity()];
-        badInRack = new int[domains];
-        knownInRack = new int[domains];
+        badInRack = new int[tables.domains.capacity()];
+        knownInRack = new int[tables.domains.capacity()];
     }
 
     /** A tick; at the end of each period the nodes are judged. */

@@ -14,6 +14,7 @@ import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** Tells nodes whom they are to probe: others that do the same. The chunk that asks speaks for its node from then on, and answers probes, until it starts anew without asking. */
@@ -27,23 +28,12 @@ public final class PeerCommands {
     private final FindPeersDecoder find = new FindPeersDecoder();
     private final FindPeersReplyEncoder reply = new FindPeersReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param paths with what nodes say of each other.
-     */
-    public PeerCommands(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final NodeHealthTable paths,
-            final ProbeRings rings,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.chunks = chunks;
-        this.nodes = nodes;
-        this.paths = paths;
-        this.rings = rings;
+    public PeerCommands(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        paths = tables.nodeHealth;
+        rings = tables.rings;
         this.replies = replies;
     }
 

@@ -11,6 +11,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -27,16 +28,11 @@ public final class QuietKeepAlive {
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final ChunksHeardDecoder heard = new ChunksHeardDecoder();
 
-    public QuietKeepAlive(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
-            final SpaceAccounting accounting,
-            final NodeHealthTable paths,
-            final KeepAliveCommand answers) {
-        this.cluster = cluster;
-        this.chunks = chunks;
+    public QuietKeepAlive(final Tables tables, final SpaceAccounting accounting, final KeepAliveCommand answers) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        paths = tables.nodeHealth;
         this.accounting = accounting;
-        this.paths = paths;
         this.answers = answers;
     }
 

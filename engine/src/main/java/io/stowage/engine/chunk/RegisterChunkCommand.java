@@ -18,6 +18,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.Topology;
@@ -58,23 +59,19 @@ public final class RegisterChunkCommand {
     private final RegisterChunkReplyEncoder reply = new RegisterChunkReplyEncoder();
 
     public RegisterChunkCommand(
-            final ClusterTable cluster,
+            final Tables tables,
             final Topology topology,
-            final NodeTable nodes,
-            final PoolTable pools,
-            final ChunkTable chunks,
             final ChunkPlaces places,
             final SpaceAccounting accounting,
-            final Troubles troubles,
             final Replies replies) {
-        this.cluster = cluster;
+        cluster = tables.cluster;
+        nodes = tables.nodes;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        troubles = tables.troubles;
         this.topology = topology;
-        this.nodes = nodes;
-        this.pools = pools;
-        this.chunks = chunks;
         this.places = places;
         this.accounting = accounting;
-        this.troubles = troubles;
         this.replies = replies;
     }
 

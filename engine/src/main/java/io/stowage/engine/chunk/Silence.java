@@ -9,6 +9,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 
 /**
  * What a chunk's silence is put down to. Times are those of the clock without pauses, the one by which silence is measured.
@@ -21,12 +22,11 @@ public final class Silence {
     private final ChunkTable chunks;
     private final NodeTable nodes;
 
-    public Silence(
-            final ClusterTable cluster, final ConfigTable config, final ChunkTable chunks, final NodeTable nodes) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.nodes = nodes;
+    public Silence(final Tables tables) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
     }
 
     /** Chunks whose silence was announced: they are no part of a failure. */

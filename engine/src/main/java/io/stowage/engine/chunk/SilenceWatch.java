@@ -10,6 +10,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 
 /**
  * What ticks do to silent chunks, and to nodes whose maintenance has ended.
@@ -34,20 +35,16 @@ public final class SilenceWatch {
     private final NetworkWatch network;
 
     public SilenceWatch(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final ExtentManagerTable ems,
+            final Tables tables,
             final ChunkStates states,
             final IsolationCommands isolation,
             final NetworkWatch network) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.nodes = nodes;
-        this.ems = ems;
-        silence = new Silence(cluster, config, chunks, nodes);
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        ems = tables.ems;
+        silence = new Silence(tables);
         this.states = states;
         this.isolation = isolation;
         this.network = network;

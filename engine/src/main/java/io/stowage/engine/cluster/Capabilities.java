@@ -13,6 +13,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 
 /**
  * What all chunks can do is enabled for good, and so is what all extent managers can: whoever lacks it afterwards is refused. An operator may hold something back before that.
@@ -30,21 +31,11 @@ public final class Capabilities {
     private final HoldCapabilityDecoder hold = new HoldCapabilityDecoder();
     private final CapabilityEnabledEncoder enabled = new CapabilityEnabledEncoder();
 
-    /**
-     * Ties the tables together.
-     *
-     * @param config with the time that a topology must be stable.
-     */
-    public Capabilities(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final ExtentManagerTable ems,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.ems = ems;
+    public Capabilities(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        ems = tables.ems;
         this.replies = replies;
     }
 

@@ -16,6 +16,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnknownLevelException;
 
 /** The start of a cluster, its licence and its configuration. */
@@ -32,17 +33,11 @@ public final class ClusterCommands {
     private final RaiseLevelDecoder raiseLevel = new RaiseLevelDecoder();
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
 
-    public ClusterCommands(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final SpaceLimits limits,
-            final CandidateIndex candidates,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.limits = limits;
+    public ClusterCommands(final Tables tables, final CandidateIndex candidates, final Replies replies) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        limits = tables.limits;
         this.candidates = candidates;
         this.replies = replies;
     }

@@ -9,6 +9,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Says where rows stand in words: names as people gave them, addresses as they write them. */
-public final class Atlas {
+final class Atlas {
     private final DomainTable domains;
     private final NodeTable nodes;
     private final PoolTable pools;
@@ -25,17 +26,12 @@ public final class Atlas {
     private final ChunkSpaceTable space;
     private final MutableDirectBuffer name = new UnsafeBuffer(new byte[Protocol.MAX_NAME_LENGTH]);
 
-    public Atlas(
-            final DomainTable domains,
-            final NodeTable nodes,
-            final PoolTable pools,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space) {
-        this.domains = domains;
-        this.nodes = nodes;
-        this.pools = pools;
-        this.chunks = chunks;
-        this.space = space;
+    Atlas(final Tables tables) {
+        domains = tables.domains;
+        nodes = tables.nodes;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
     }
 
     Explanation.Place place(final int chunk, final int tier) {

@@ -14,6 +14,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.explain.Explanation.Asked;
@@ -33,6 +34,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,21 +86,14 @@ public final class Explainer implements PlacementTrace, ReplySink {
      * @param detailedExtent of each item, from 0: the one whose runners-up are wanted.
      */
     public Explainer(
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final SpaceLimits limits,
-            final CandidateIndex index,
-            final Placement placement,
-            final Atlas atlas,
-            final Survey survey,
-            final long detailedExtent) {
-        this.config = config;
-        this.chunks = chunks;
-        this.limits = limits;
+            final Tables tables, final CandidateIndex index, final Placement placement, final long detailedExtent) {
+        config = tables.config;
+        chunks = tables.chunks;
+        limits = tables.limits;
         this.index = index;
         this.placement = placement;
-        this.atlas = atlas;
-        this.survey = survey;
+        atlas = new Atlas(tables);
+        survey = new Survey(tables, placement, new HeadroomMeasure(tables, index), atlas);
         this.detailedExtent = detailedExtent;
     }
 

@@ -14,6 +14,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Looks at every chunk: what each filter leaves, and on how many nodes, racks and zones that stands. */
-public final class Survey {
+final class Survey {
     /** Filters that a chunk passes which could be chosen. */
     private static final int PASSED = 8;
 
@@ -36,22 +37,13 @@ public final class Survey {
     private final HeadroomMeasure headroom;
     private final Atlas atlas;
 
-    public Survey(
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final NodeHealthTable paths,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final Placement placement,
-            final HeadroomMeasure headroom,
-            final Atlas atlas) {
-        this.config = config;
-        this.chunks = chunks;
-        this.paths = paths;
-        this.nodes = nodes;
-        this.space = space;
-        this.limits = limits;
+    Survey(final Tables tables, final Placement placement, final HeadroomMeasure headroom, final Atlas atlas) {
+        config = tables.config;
+        chunks = tables.chunks;
+        paths = tables.nodeHealth;
+        nodes = tables.nodes;
+        space = tables.chunkSpace;
+        limits = tables.limits;
         this.placement = placement;
         this.headroom = headroom;
         this.atlas = atlas;

@@ -24,6 +24,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** Extent managers come, beat and go. */
@@ -44,19 +45,17 @@ public final class ExtentManagerCommands {
     private final EmHeartbeatReplyEncoder heartbeatReply = new EmHeartbeatReplyEncoder();
 
     public ExtentManagerCommands(
-            final ClusterTable cluster,
-            final ConfigTable config,
+            final Tables tables,
             final ExtentManagers senders,
-            final ExtentManagerTable ems,
             final Readiness readiness,
             final Reports reports,
             final Slots slots,
             final Quotas quotas,
             final Replies replies) {
-        this.cluster = cluster;
-        this.config = config;
+        cluster = tables.cluster;
+        config = tables.config;
+        ems = tables.ems;
         this.senders = senders;
-        this.ems = ems;
         this.readiness = readiness;
         this.reports = reports;
         this.slots = slots;

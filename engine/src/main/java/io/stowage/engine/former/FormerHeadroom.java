@@ -17,8 +17,8 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.TableBuffer;
-import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
@@ -76,27 +76,18 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private int narrowestBefore;
 
     /** Takes the memory. */
-    public FormerHeadroom(
-            final TableMemory memory,
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final PoolTable pools,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final TopologyOrder order,
-            final PoolFill fill) {
-        this.cluster = cluster;
-        this.config = config;
-        this.pools = pools;
-        this.chunks = chunks;
-        this.space = space;
-        this.limits = limits;
+    public FormerHeadroom(final Tables tables, final TopologyOrder order, final PoolFill fill) {
+        cluster = tables.cluster;
+        config = tables.config;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        limits = tables.limits;
         this.order = order;
         usable = new UsableCapacity(order, this::capacityAt);
         worst = new WorstLoss(order, pools, fill, new RebuildRoom(order, pools, this, chunks.capacity()), this);
-        shares = memory.allocate((long) chunks.capacity() * SpaceClass.TIERS * STRIDE);
-        stakes = new MaxTree(memory, SpaceClass.TIERS, chunks.capacity());
+        shares = tables.memory.allocate((long) chunks.capacity() * SpaceClass.TIERS * STRIDE);
+        stakes = new MaxTree(tables.memory, SpaceClass.TIERS, chunks.capacity());
         final int sums = pools.capacity() * SpaceClass.TIERS;
         allocated = new long[sums];
         sizes = new long[sums];

@@ -3,6 +3,7 @@ package io.stowage.engine.placement;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** What the next segment may be chosen from: of its pool all but the excluded chunks, or what of that the preferred zone suggests. */
@@ -15,9 +16,9 @@ final class AllowedRegion {
     /** Nodes are left out that the extent could do without. */
     private boolean isConfined;
 
-    AllowedRegion(final ChunkTable chunks, final NodeTable nodes, final TopologyOrder order, final Region region) {
-        this.chunks = chunks;
-        this.nodes = nodes;
+    AllowedRegion(final Tables tables, final TopologyOrder order, final Region region) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
         this.order = order;
         this.region = region;
     }

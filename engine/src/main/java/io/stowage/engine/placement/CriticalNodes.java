@@ -7,6 +7,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 
 /**
  * The nodes that hold so much of the free room that every further extent needs them.
@@ -55,9 +56,9 @@ final class CriticalNodes {
     private int at;
     private int sum;
 
-    CriticalNodes(final ChunkTable chunks, final SpaceLimits limits, final CandidateIndex index) {
-        this.chunks = chunks;
-        this.limits = limits;
+    CriticalNodes(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        limits = tables.limits;
         this.index = index;
         order = index.order();
         fill = index.fill();

@@ -8,6 +8,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 
 /**
  * What counts as the load of a chunk, by class and regime.
@@ -38,16 +39,11 @@ final class Load {
     private boolean isPrioritized;
     private boolean weighsRunning;
 
-    Load(
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final CandidateIndex index) {
-        this.config = config;
-        this.chunks = chunks;
-        this.space = space;
-        this.limits = limits;
+    Load(final Tables tables, final CandidateIndex index) {
+        config = tables.config;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        limits = tables.limits;
         this.index = index;
         views = index.views();
     }

@@ -5,14 +5,12 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.TopologyOrder;
-import io.stowage.engine.state.ChunkSpaceTable;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -57,25 +55,18 @@ public final class Placement {
     private int lastGroup;
     private int exhausted;
 
-    public Placement(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final CandidateIndex index) {
-        this.cluster = cluster;
-        this.config = config;
-        this.limits = limits;
+    public Placement(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        config = tables.config;
+        limits = tables.limits;
         this.index = index;
         order = index.order();
         whole = new Region(cluster, index);
-        allowed = new AllowedRegion(chunks, nodes, order, whole);
+        allowed = new AllowedRegion(tables, order, whole);
         region = new Region(cluster, index);
-        choice = new RegionChoice(config, chunks, space, limits, index, region);
-        spread = new Spread(chunks, nodes, order, region);
-        critical = new CriticalNodes(chunks, limits, index);
+        choice = new RegionChoice(tables, index, region);
+        spread = new Spread(tables, order, region);
+        critical = new CriticalNodes(tables, index);
     }
 
     /** Has every decision told, from now on. */

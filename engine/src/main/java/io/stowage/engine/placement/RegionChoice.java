@@ -6,12 +6,12 @@ import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.candidate.RoomIndex;
 import io.stowage.engine.candidate.TopologyOrder;
-import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -43,22 +43,16 @@ public final class RegionChoice {
     private int best;
     private double bestLoad;
 
-    RegionChoice(
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final SpaceLimits limits,
-            final CandidateIndex index,
-            final Region region) {
-        this.config = config;
-        this.chunks = chunks;
-        this.limits = limits;
+    RegionChoice(final Tables tables, final CandidateIndex index, final Region region) {
+        config = tables.config;
+        chunks = tables.chunks;
+        limits = tables.limits;
         views = index.views();
         rooms = index.rooms();
         slots = index.slots();
         this.region = region;
         order = index.order();
-        load = new Load(config, chunks, space, limits, index);
+        load = new Load(tables, index);
     }
 
     void trace(final PlacementTrace listener) {

@@ -4,6 +4,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -47,9 +48,9 @@ final class Spread {
     private int level;
     private int bound;
 
-    Spread(final ChunkTable chunks, final NodeTable nodes, final TopologyOrder order, final Region region) {
-        this.chunks = chunks;
-        this.nodes = nodes;
+    Spread(final Tables tables, final TopologyOrder order, final Region region) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
         this.order = order;
         this.region = region;
     }

@@ -17,10 +17,10 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -42,21 +42,14 @@ final class ChunkQueries {
     private final SpaceQueryDecoder spaceQuery = new SpaceQueryDecoder();
     private final SpaceReplyEncoder spaceReply = new SpaceReplyEncoder();
 
-    ChunkQueries(
-            final Replies replies,
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final NodeTable nodes,
-            final PoolTable pools,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space) {
+    ChunkQueries(final Tables tables, final Replies replies) {
+        nodes = tables.nodes;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        cluster = tables.cluster;
         this.replies = replies;
-        this.nodes = nodes;
-        this.pools = pools;
-        this.chunks = chunks;
-        this.space = space;
-        this.cluster = cluster;
-        silence = new Silence(cluster, config, chunks, nodes);
+        silence = new Silence(tables);
         isUsed = chunks::isUsed;
         hasTier = this::hasTier;
     }

@@ -21,7 +21,7 @@ import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
-import java.util.function.LongSupplier;
+import io.stowage.engine.state.Tables;
 
 /** Status, state hash, configuration and licence. */
 final class ClusterQueries {
@@ -36,34 +36,24 @@ final class ClusterQueries {
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final RepositionTable repositions;
-    private final LongSupplier stateHash;
+    private final Tables tables;
     private final StatusReplyEncoder status = new StatusReplyEncoder();
     private final StateHashReplyEncoder hashReply = new StateHashReplyEncoder();
     private final ConfigReplyEncoder configReply = new ConfigReplyEncoder();
     private final LicenceReplyEncoder licenceReply = new LicenceReplyEncoder();
     private long levelHeldBy;
 
-    ClusterQueries(
-            final Replies replies,
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final DomainTable domains,
-            final NodeTable nodes,
-            final PoolTable pools,
-            final ChunkTable chunks,
-            final ExtentManagerTable ems,
-            final RepositionTable repositions,
-            final LongSupplier stateHash) {
+    ClusterQueries(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        config = tables.config;
+        domains = tables.domains;
+        nodes = tables.nodes;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        ems = tables.ems;
+        repositions = tables.repositions;
         this.replies = replies;
-        this.cluster = cluster;
-        this.config = config;
-        this.domains = domains;
-        this.nodes = nodes;
-        this.pools = pools;
-        this.chunks = chunks;
-        this.ems = ems;
-        this.repositions = repositions;
-        this.stateHash = stateHash;
+        this.tables = tables;
     }
 
     void levelHeldBy(final long members) {
@@ -116,7 +106,7 @@ final class ClusterQueries {
     void stateHash(final CommandContext query) {
         hashReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(hashReply.header(), query, ResultCode.OK, Reason.NONE);
-        hashReply.hash(stateHash.getAsLong());
+        hashReply.hash(tables.hash());
         replies.send(query, hashReply.encodedLength());
     }
 

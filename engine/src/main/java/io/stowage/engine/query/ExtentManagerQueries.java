@@ -15,6 +15,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
@@ -31,15 +32,11 @@ final class ExtentManagerQueries {
     private final ReservationsQueryDecoder reservationsQuery = new ReservationsQueryDecoder();
     private final ReservationsReplyEncoder reservationsReply = new ReservationsReplyEncoder();
 
-    ExtentManagerQueries(
-            final Replies replies,
-            final ExtentManagerTable ems,
-            final RepositionTable repositions,
-            final QuotaTable quotas) {
+    ExtentManagerQueries(final Tables tables, final Replies replies) {
+        ems = tables.ems;
+        repositions = tables.repositions;
+        quotas = tables.quotas;
         this.replies = replies;
-        this.ems = ems;
-        this.repositions = repositions;
-        this.quotas = quotas;
         isUsed = ems::isUsed;
     }
 

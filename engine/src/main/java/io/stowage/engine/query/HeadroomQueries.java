@@ -18,6 +18,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
@@ -42,20 +43,13 @@ final class HeadroomQueries {
     private final HeadroomQueryDecoder query = new HeadroomQueryDecoder();
     private final HeadroomReplyEncoder reply = new HeadroomReplyEncoder();
 
-    HeadroomQueries(
-            final Replies replies,
-            final ConfigTable config,
-            final PoolTable pools,
-            final NodeTable nodes,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final HeadroomMeasure headroom) {
+    HeadroomQueries(final Tables tables, final Replies replies, final HeadroomMeasure headroom) {
+        config = tables.config;
+        pools = tables.pools;
+        nodes = tables.nodes;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
         this.replies = replies;
-        this.config = config;
-        this.pools = pools;
-        this.nodes = nodes;
-        this.chunks = chunks;
-        this.space = space;
         this.headroom = headroom;
         hasCapacity = new boolean[pools.capacity() * SpaceClass.TIERS];
         isTold = row -> hasCapacity[row];

@@ -10,6 +10,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.NodeHealthTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -30,10 +31,10 @@ final class LeaseOwnerQueries {
     private final int[] segments = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
 
-    LeaseOwnerQueries(final Replies replies, final ChunkTable chunks, final NodeHealthTable paths) {
+    LeaseOwnerQueries(final Tables tables, final Replies replies) {
+        chunks = tables.chunks;
+        paths = tables.nodeHealth;
         this.replies = replies;
-        this.chunks = chunks;
-        this.paths = paths;
     }
 
     void leaseOwners(final CommandContext command) {

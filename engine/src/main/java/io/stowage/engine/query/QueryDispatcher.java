@@ -3,25 +3,14 @@ package io.stowage.engine.query;
 import io.stowage.codecs.*;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
 import io.stowage.codecs.TroublesQueryDecoder;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.state.ChunkSpaceTable;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.DomainTable;
-import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.MemberListTable;
-import io.stowage.engine.state.NodeHealthTable;
-import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.QuotaTable;
-import io.stowage.engine.state.RepositionTable;
-import io.stowage.engine.state.Troubles;
-import java.util.function.LongSupplier;
+import io.stowage.engine.state.Tables;
 
 /** From a query to what answers it. */
 public final class QueryDispatcher {
@@ -36,39 +25,17 @@ public final class QueryDispatcher {
     private final MemberListQueries memberListQueries;
     private final TroubleQueries troubleQueries;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param members where the members of the cluster shall run.
-     */
-    public QueryDispatcher(
-            final Replies replies,
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final MemberListTable members,
-            final DomainTable domains,
-            final NodeTable nodes,
-            final PoolTable pools,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final ExtentManagerTable ems,
-            final RepositionTable repositions,
-            final QuotaTable quotas,
-            final NodeHealthTable paths,
-            final Troubles troubles,
-            final HeadroomMeasure headroom,
-            final LongSupplier stateHash) {
+    public QueryDispatcher(final Tables tables, final Replies replies, final CandidateIndex candidates) {
+        cluster = tables.cluster;
         this.replies = replies;
-        this.cluster = cluster;
-        clusterQueries = new ClusterQueries(
-                replies, cluster, config, domains, nodes, pools, chunks, ems, repositions, stateHash);
-        topologyQueries = new TopologyQueries(replies, cluster, domains, nodes, pools);
-        chunkQueries = new ChunkQueries(replies, cluster, config, nodes, pools, chunks, space);
-        extentManagerQueries = new ExtentManagerQueries(replies, ems, repositions, quotas);
-        headroomQueries = new HeadroomQueries(replies, config, pools, nodes, chunks, space, headroom);
-        leaseOwnerQueries = new LeaseOwnerQueries(replies, chunks, paths);
-        memberListQueries = new MemberListQueries(replies, members);
-        troubleQueries = new TroubleQueries(replies, troubles, nodes, chunks, ems);
+        clusterQueries = new ClusterQueries(tables, replies);
+        topologyQueries = new TopologyQueries(tables, replies);
+        chunkQueries = new ChunkQueries(tables, replies);
+        extentManagerQueries = new ExtentManagerQueries(tables, replies);
+        headroomQueries = new HeadroomQueries(tables, replies, new HeadroomMeasure(tables, candidates));
+        leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
+        memberListQueries = new MemberListQueries(replies, tables.members);
+        troubleQueries = new TroubleQueries(tables, replies);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 import org.agrona.MutableDirectBuffer;
@@ -38,17 +39,12 @@ final class TopologyQueries {
     private final PoolsReplyEncoder poolsReply = new PoolsReplyEncoder();
     private final TopologyReplyEncoder topologyReply = new TopologyReplyEncoder();
 
-    TopologyQueries(
-            final Replies replies,
-            final ClusterTable cluster,
-            final DomainTable domains,
-            final NodeTable nodes,
-            final PoolTable pools) {
+    TopologyQueries(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        domains = tables.domains;
+        nodes = tables.nodes;
+        pools = tables.pools;
         this.replies = replies;
-        this.cluster = cluster;
-        this.domains = domains;
-        this.nodes = nodes;
-        this.pools = pools;
         nodeIsUsed = nodes::isUsed;
         poolIsUsed = pools::isUsed;
         domainIsUsed = domains::isUsed;

@@ -9,6 +9,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
@@ -25,17 +26,12 @@ final class TroubleQueries {
     private final ExtentManagerTable ems;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
 
-    TroubleQueries(
-            final Replies replies,
-            final Troubles troubles,
-            final NodeTable nodes,
-            final ChunkTable chunks,
-            final ExtentManagerTable ems) {
+    TroubleQueries(final Tables tables, final Replies replies) {
+        troubles = tables.troubles;
+        nodes = tables.nodes;
+        chunks = tables.chunks;
+        ems = tables.ems;
         this.replies = replies;
-        this.troubles = troubles;
-        this.nodes = nodes;
-        this.chunks = chunks;
-        this.ems = ems;
     }
 
     void troubles(final CommandContext query) {

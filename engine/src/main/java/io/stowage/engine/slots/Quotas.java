@@ -15,6 +15,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -41,23 +42,12 @@ public final class Quotas implements QuotaDivision.Changes {
     private CommandContext command = new CommandContext();
     private int speaker;
 
-    /**
-     * Ties the tables together.
-     *
-     * @param chunks that own leases.
-     */
-    public Quotas(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final ChunkTable chunks,
-            final ExtentManagerTable ems,
-            final QuotaTable rows,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.config = config;
-        this.chunks = chunks;
-        this.ems = ems;
-        this.rows = rows;
+    public Quotas(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        ems = tables.ems;
+        rows = tables.quotas;
         this.replies = replies;
         division = new QuotaDivision(rows);
     }

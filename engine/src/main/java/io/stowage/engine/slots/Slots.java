@@ -13,6 +13,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.SlotWaiterTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -33,24 +34,12 @@ public final class Slots {
     private final Replies replies;
     private final SlotsFreedEncoder slotsFreed = new SlotsFreedEncoder();
 
-    /**
-     * Ties the tables together.
-     *
-     * @param cluster that numbers repositions, and knows how long they take.
-     */
-    public Slots(
-            final ClusterTable cluster,
-            final ChunkTable chunks,
-            final ExtentManagerTable ems,
-            final RepositionTable running,
-            final SlotWaiterTable waiters,
-            final CandidateIndex candidates,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.chunks = chunks;
-        this.ems = ems;
-        this.running = running;
-        this.waiters = waiters;
+    public Slots(final Tables tables, final CandidateIndex candidates, final Replies replies) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        ems = tables.ems;
+        running = tables.repositions;
+        waiters = tables.slotWaiters;
         this.candidates = candidates;
         this.replies = replies;
     }

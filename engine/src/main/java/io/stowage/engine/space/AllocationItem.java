@@ -7,6 +7,7 @@ import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FormerLimit;
 import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
@@ -15,12 +16,12 @@ import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.placement.Speculation;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. */
@@ -44,32 +45,23 @@ public final class AllocationItem extends ReservationItem {
     private boolean leavesHeadroom;
     private NewDataLimit limit;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param former the same by the rules of before.
-     */
     public AllocationItem(
-            final ClusterTable cluster,
+            final Tables tables,
             final NominalSize nominalSize,
-            final PoolTable pools,
-            final DomainTable domains,
-            final ChunkTable chunks,
             final ExtentWidths widths,
-            final RebuildHeadroom headroom,
-            final FormerLimit former,
+            final CandidateIndex candidates,
             final Grant grant,
             final Placement placement,
             final Speculation speculation,
             final FunnelCount funnel) {
-        super(chunks, placement, funnel, grant);
-        this.cluster = cluster;
+        super(tables.chunks, placement, funnel, grant);
+        cluster = tables.cluster;
+        pools = tables.pools;
+        domains = tables.domains;
         this.nominalSize = nominalSize;
-        this.pools = pools;
-        this.domains = domains;
         this.widths = widths;
-        this.headroom = headroom;
-        this.former = former;
+        headroom = candidates.headroom();
+        former = candidates.former();
         this.speculation = speculation;
         limit = headroom;
     }

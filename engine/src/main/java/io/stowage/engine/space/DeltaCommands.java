@@ -15,6 +15,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -36,15 +37,14 @@ public final class DeltaCommands {
     private final ReportWantedEncoder reportWanted = new ReportWantedEncoder();
 
     public DeltaCommands(
+            final Tables tables,
             final ExtentManagers senders,
-            final ExtentManagerTable ems,
-            final ChunkTable chunks,
             final Deltas deltas,
             final Repeats repeats,
             final Replies replies) {
+        ems = tables.ems;
+        chunks = tables.chunks;
         this.senders = senders;
-        this.ems = ems;
-        this.chunks = chunks;
         this.deltas = deltas;
         this.repeats = repeats;
         this.replies = replies;

@@ -6,6 +6,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** How a batch of changes between two reports is checked and takes effect. */
@@ -15,14 +16,10 @@ public final class Deltas {
     private final SpaceRowTable rows;
     private final Settlement settlement;
 
-    public Deltas(
-            final ExtentManagerTable ems,
-            final ChunkTable chunks,
-            final SpaceRowTable rows,
-            final Settlement settlement) {
-        this.ems = ems;
-        this.chunks = chunks;
-        this.rows = rows;
+    public Deltas(final Tables tables, final Settlement settlement) {
+        ems = tables.ems;
+        chunks = tables.chunks;
+        rows = tables.spaceRows;
         this.settlement = settlement;
     }
 

@@ -10,6 +10,7 @@ import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
@@ -30,15 +31,11 @@ public final class ExtentWidths {
     private final ExtentWidthTable widths;
     private final boolean[] isHeld;
 
-    public ExtentWidths(
-            final ClusterTable cluster,
-            final ExtentManagerTable ems,
-            final PoolTable pools,
-            final ExtentWidthTable widths) {
-        this.cluster = cluster;
-        this.ems = ems;
-        this.pools = pools;
-        this.widths = widths;
+    public ExtentWidths(final Tables tables) {
+        cluster = tables.cluster;
+        ems = tables.ems;
+        pools = tables.pools;
+        widths = tables.extentWidths;
         isHeld = new boolean[pools.capacity() * SpaceClass.TIERS];
     }
 

@@ -12,6 +12,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** Reservations given back under the version that made them: all segments of the command, or none. */
@@ -34,15 +35,14 @@ public final class FreeCommands {
     private int givenCount;
 
     public FreeCommands(
+            final Tables tables,
             final ExtentManagers senders,
-            final ExtentManagerTable ems,
-            final ChunkTable chunks,
             final Reservations reservations,
             final Repeats repeats,
             final Replies replies) {
+        ems = tables.ems;
+        chunks = tables.chunks;
         this.senders = senders;
-        this.ems = ems;
-        this.chunks = chunks;
         this.reservations = reservations;
         this.repeats = repeats;
         this.replies = replies;

@@ -9,6 +9,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -22,16 +23,10 @@ public final class Readiness {
     private final Replies replies;
     private final StartAfreshDecoder startAfresh = new StartAfreshDecoder();
 
-    /**
-     * Ties the tables together.
-     *
-     * @param chunks of which a fresh state has none.
-     */
-    public Readiness(
-            final ClusterTable cluster, final ChunkTable chunks, final ExtentManagerTable ems, final Replies replies) {
-        this.cluster = cluster;
-        this.chunks = chunks;
-        this.ems = ems;
+    public Readiness(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        ems = tables.ems;
         this.replies = replies;
     }
 

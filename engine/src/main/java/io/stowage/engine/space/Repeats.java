@@ -4,6 +4,7 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.TakenChangeTable;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
@@ -20,9 +21,9 @@ public final class Repeats {
     private final ClusterTable cluster;
     private final TakenChangeTable taken;
 
-    public Repeats(final ClusterTable cluster, final TakenChangeTable taken) {
-        this.cluster = cluster;
-        this.taken = taken;
+    public Repeats(final Tables tables) {
+        cluster = tables.cluster;
+        taken = tables.takenChanges;
     }
 
     /** What the command is known by; 0: it cannot be told from the next one. */

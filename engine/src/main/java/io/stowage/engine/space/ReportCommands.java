@@ -19,6 +19,7 @@ import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StagedRowTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
@@ -47,24 +48,16 @@ public final class ReportCommands {
     private final ReportSpaceReplyEncoder reply = new ReportSpaceReplyEncoder();
 
     public ReportCommands(
-            final ClusterTable cluster,
-            final ExtentManagers senders,
-            final ExtentManagerTable ems,
-            final ChunkTable chunks,
-            final StagedRowTable staged,
-            final OpenReportTable open,
-            final Reports reports,
-            final Troubles troubles,
-            final Replies replies) {
-        this.troubles = troubles;
-        this.cluster = cluster;
+            final Tables tables, final ExtentManagers senders, final Reports reports, final Replies replies) {
+        troubles = tables.troubles;
+        cluster = tables.cluster;
+        ems = tables.ems;
+        chunks = tables.chunks;
+        staged = tables.stagedRows;
+        open = tables.openReports;
         this.senders = senders;
-        this.ems = ems;
-        this.chunks = chunks;
-        this.staged = staged;
-        this.open = open;
         this.reports = reports;
-        turns = new ReportTurns(ems, staged, open);
+        turns = new ReportTurns(tables);
         this.replies = replies;
     }
 

@@ -5,6 +5,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.StagedRowTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -22,10 +23,10 @@ final class ReportTurns {
     private final StagedRowTable staged;
     private final OpenReportTable open;
 
-    ReportTurns(final ExtentManagerTable ems, final StagedRowTable staged, final OpenReportTable open) {
-        this.ems = ems;
-        this.staged = staged;
-        this.open = open;
+    ReportTurns(final Tables tables) {
+        ems = tables.ems;
+        staged = tables.stagedRows;
+        open = tables.openReports;
     }
 
     /** A report begins: at the end of the line, unless the one before was refused for want of room. */

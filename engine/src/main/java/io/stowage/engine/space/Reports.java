@@ -9,6 +9,7 @@ import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.StagedRowTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.TakenChangeTable;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
@@ -32,24 +33,18 @@ public final class Reports implements Reservations.Dropped {
     private final ThickGone thickGone;
 
     public Reports(
-            final ExtentManagerTable ems,
-            final ChunkTable chunks,
-            final ChunkSpaceTable space,
-            final SpaceRowTable rows,
-            final StagedRowTable staged,
-            final OpenReportTable reports,
-            final TakenChangeTable takenChanges,
+            final Tables tables,
             final Reservations reservations,
             final Settlement settlement,
             final Readiness readiness,
             final ExtentWidths widths) {
-        this.ems = ems;
-        this.chunks = chunks;
-        this.space = space;
-        this.rows = rows;
-        this.staged = staged;
-        this.reports = reports;
-        this.takenChanges = takenChanges;
+        ems = tables.ems;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        rows = tables.spaceRows;
+        staged = tables.stagedRows;
+        reports = tables.openReports;
+        takenChanges = tables.takenChanges;
         this.reservations = reservations;
         this.settlement = settlement;
         this.readiness = readiness;

@@ -15,6 +15,7 @@ import io.stowage.engine.slots.Slots;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -34,16 +35,15 @@ public final class RepositionCommands {
     private final EndRepositionsDecoder ends = new EndRepositionsDecoder();
 
     public RepositionCommands(
-            final ClusterTable cluster,
+            final Tables tables,
             final ExtentManagers senders,
-            final ExtentManagerTable ems,
             final Slots slots,
             final ReservationSteps steps,
             final RepositionItem item,
             final Replies replies) {
-        this.cluster = cluster;
+        cluster = tables.cluster;
+        ems = tables.ems;
         this.senders = senders;
-        this.ems = ems;
         this.slots = slots;
         this.steps = steps;
         this.item = item;

@@ -11,13 +11,13 @@ import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.slots.Slots;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -64,23 +64,19 @@ public final class RepositionItem extends ReservationItem {
      * @param slots that a reposition holds while it runs.
      */
     public RepositionItem(
-            final ClusterTable cluster,
+            final Tables tables,
             final NominalSize nominalSize,
             final Slots slots,
-            final NodeHealthTable paths,
-            final ChunkTable chunks,
-            final NodeTable nodes,
-            final DomainTable domains,
             final Grant grant,
             final Placement placement,
             final FunnelCount funnel) {
-        super(chunks, placement, funnel, grant);
-        this.cluster = cluster;
+        super(tables.chunks, placement, funnel, grant);
+        cluster = tables.cluster;
+        paths = tables.nodeHealth;
+        nodes = tables.nodes;
+        domains = tables.domains;
         this.nominalSize = nominalSize;
         this.slots = slots;
-        this.paths = paths;
-        this.nodes = nodes;
-        this.domains = domains;
     }
 
     /** Starts a command: whether its sender tells when repositions end, and so can hold slots. */

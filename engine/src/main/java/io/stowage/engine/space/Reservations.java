@@ -5,6 +5,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
 
@@ -25,9 +26,9 @@ public final class Reservations {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    public Reservations(final ExtentManagerTable ems, final ReservationTable rows, final SpaceAccounting accounting) {
-        this.ems = ems;
-        this.rows = rows;
+    public Reservations(final Tables tables, final SpaceAccounting accounting) {
+        ems = tables.ems;
+        rows = tables.reservations;
         this.accounting = accounting;
     }
 

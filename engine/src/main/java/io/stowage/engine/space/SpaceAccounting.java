@@ -8,6 +8,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 
 /** The only code that changes a byte of any space term, and with it every sum above. Each change is O(1). */
@@ -17,14 +18,10 @@ public final class SpaceAccounting {
     private final SpaceLimits limits;
     private final CandidateIndex candidates;
 
-    public SpaceAccounting(
-            final ChunkSpaceTable space,
-            final ClusterTable cluster,
-            final SpaceLimits limits,
-            final CandidateIndex candidates) {
-        this.space = space;
-        this.cluster = cluster;
-        this.limits = limits;
+    public SpaceAccounting(final Tables tables, final CandidateIndex candidates) {
+        space = tables.chunkSpace;
+        cluster = tables.cluster;
+        limits = tables.limits;
         this.candidates = candidates;
     }
 

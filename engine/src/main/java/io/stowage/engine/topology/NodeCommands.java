@@ -14,6 +14,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import org.agrona.DirectBuffer;
@@ -39,17 +40,12 @@ public final class NodeCommands {
      * @param renumbering for nodes that have got another address.
      */
     public NodeCommands(
-            final ClusterTable cluster,
-            final Topology topology,
-            final NodeTable nodes,
-            final Renumbering renumbering,
-            final Troubles troubles,
-            final Replies replies) {
-        this.cluster = cluster;
+            final Tables tables, final Topology topology, final Renumbering renumbering, final Replies replies) {
+        cluster = tables.cluster;
+        nodes = tables.nodes;
+        troubles = tables.troubles;
         this.topology = topology;
-        this.nodes = nodes;
         this.renumbering = renumbering;
-        this.troubles = troubles;
         this.replies = replies;
     }
 

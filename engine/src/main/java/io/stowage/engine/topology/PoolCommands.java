@@ -12,6 +12,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,9 +27,9 @@ public final class PoolCommands {
     private final RemovePoolDecoder removePool = new RemovePoolDecoder();
     private final PoolReplyEncoder poolReply = new PoolReplyEncoder();
 
-    public PoolCommands(final ClusterTable cluster, final PoolTable pools, final Replies replies) {
-        this.cluster = cluster;
-        this.pools = pools;
+    public PoolCommands(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        pools = tables.pools;
         this.replies = replies;
     }
 

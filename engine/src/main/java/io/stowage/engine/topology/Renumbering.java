@@ -8,6 +8,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -21,16 +22,11 @@ public final class Renumbering {
     private final ChunkTable chunks;
     private final Topology topology;
 
-    public Renumbering(
-            final ClusterTable cluster,
-            final ConfigTable config,
-            final NodeTable nodes,
-            final ChunkTable chunks,
-            final Topology topology) {
-        this.cluster = cluster;
-        this.config = config;
-        this.nodes = nodes;
-        this.chunks = chunks;
+    public Renumbering(final Tables tables, final Topology topology) {
+        cluster = tables.cluster;
+        config = tables.config;
+        nodes = tables.nodes;
+        chunks = tables.chunks;
         this.topology = topology;
     }
 

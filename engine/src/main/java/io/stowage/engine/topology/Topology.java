@@ -12,6 +12,7 @@ import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -27,17 +28,11 @@ public final class Topology {
     private final Replies replies;
     private final TopologyChangedEncoder topologyChanged = new TopologyChangedEncoder();
 
-    public Topology(
-            final ClusterTable cluster,
-            final DomainTable domains,
-            final NodeTable nodes,
-            final NodeHealthTable paths,
-            final CandidateIndex candidates,
-            final Replies replies) {
-        this.cluster = cluster;
-        this.domains = domains;
-        this.nodes = nodes;
-        this.paths = paths;
+    public Topology(final Tables tables, final CandidateIndex candidates, final Replies replies) {
+        cluster = tables.cluster;
+        domains = tables.domains;
+        nodes = tables.nodes;
+        paths = tables.nodeHealth;
         this.candidates = candidates;
         this.replies = replies;
     }

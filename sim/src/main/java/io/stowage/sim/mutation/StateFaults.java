@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Faults that make the state depend on more than the log. */
 final class StateFaults {
-    private static final EngineFault.Part INDEXES = EngineFault.in("Tables", "rebuildIndexes");
+    private static final EngineFault.Part INDEXES = EngineFault.in("state.Tables", "rebuildIndexes");
 
     private StateFaults() {}
 
@@ -42,7 +42,7 @@ final class StateFaults {
                         S6,
                         "After a snapshot is loaded, chunks are not found again.",
                         drop("ChunkTable.rebuildIndex")),
-                EngineFault.in("Tables", "<init>")
+                EngineFault.in("state.Tables", "<init>")
                         .fault(
                                 "snapshot-without-a-table",
                                 S6,

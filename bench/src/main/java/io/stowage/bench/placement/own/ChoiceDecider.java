@@ -1,31 +1,15 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
-import io.stowage.engine.candidate.FormerLimit;
-import io.stowage.engine.candidate.PoolFill;
-import io.stowage.engine.candidate.RebuildHeadroom;
-import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.former.FormerHeadroom;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
-import io.stowage.engine.state.ChunkSpaceTable;
-import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.DomainTable;
-import io.stowage.engine.state.ExtentWidthTable;
-import io.stowage.engine.state.MemberListTable;
-import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
-import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
-import io.stowage.engine.table.TableMemory;
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -37,7 +21,7 @@ final class ChoiceDecider implements Decider {
     private static final int SNAPSHOT_HEADER_LENGTH = 64;
     private static final int TABLE_HEADER_LENGTH = 16;
 
-    private final TableMemory memory = new TableMemory();
+    private final Tables tables;
     private final PlacementRequest request = new PlacementRequest();
     private final Ask ask;
     private final int[] locations;
@@ -46,50 +30,12 @@ final class ChoiceDecider implements Decider {
     ChoiceDecider(final OwnCluster own, final Ask ask) {
         this.ask = ask;
         locations = new int[ask.segments()];
-        final Limits limits = own.limits();
-        final ClusterTable cluster = new ClusterTable(memory);
-        final ConfigTable config = new ConfigTable(memory);
-        final DomainTable domains = new DomainTable(memory, limits.domains());
-        final NodeTable nodes = new NodeTable(memory, limits.nodes());
-        final PoolTable pools = new PoolTable(memory, limits.pools());
-        final ChunkTable chunks = new ChunkTable(memory, limits.chunks());
-        final ChunkSpaceTable space = new ChunkSpaceTable(memory, limits.chunks());
-        load(
-                own,
-                Stream.concat(
-                                Stream.of(
-                                        cluster,
-                                        config,
-                                        new MemberListTable(memory),
-                                        domains,
-                                        nodes,
-                                        pools,
-                                        chunks,
-                                        space),
-                                space.parts().stream())
-                        .toList());
-        domains.rebuildIndex();
-        nodes.rebuildIndex();
-        pools.rebuildIndex();
-        chunks.rebuildIndex();
-        final SpaceLimits room = new SpaceLimits(memory, config, space);
-        room.rebuild(chunks);
-        final TopologyOrder order = new TopologyOrder(memory, chunks, nodes, domains, limits.pools());
-        final PoolFill fill = new PoolFill(limits.pools());
-        final RebuildHeadroom headroom = new RebuildHeadroom(
-                config, chunks, space, new ExtentWidthTable(memory, 1, limits.pools()), order, fill, limits.pools());
-        final FormerLimit former = new FormerHeadroom(memory, cluster, config, pools, chunks, space, room, order, fill);
-        placement = new Placement(
-                cluster,
-                config,
-                chunks,
-                nodes,
-                space,
-                room,
-                new CandidateIndex(memory, chunks, config, space, room, order, headroom, former, fill));
+        tables = new Tables(own.limits());
+        load(own, tables.savedAt(RulesLevel.NEWEST));
+        tables.rebuildIndexes();
+        placement = new Placement(tables, new CandidateIndex(tables, FormerHeadroom::new));
     }
 
-    /** The facts come first in a snapshot, in this order; what reservations and reports hold follows and is not needed. */
     private static void load(final OwnCluster own, final List<RowTable> tables) {
         final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
         final int[] length = {0};
@@ -141,6 +87,6 @@ final class ChoiceDecider implements Decider {
 
     @Override
     public void close() {
-        memory.close();
+        tables.close();
     }
 }

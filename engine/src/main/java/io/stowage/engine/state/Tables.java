@@ -1,39 +1,6 @@
-package io.stowage.engine;
+package io.stowage.engine.state;
 
-import io.stowage.engine.candidate.CandidateIndex;
-import io.stowage.engine.candidate.FormerLimit;
-import io.stowage.engine.candidate.HeadroomMeasure;
-import io.stowage.engine.candidate.PoolFill;
-import io.stowage.engine.candidate.RebuildHeadroom;
-import io.stowage.engine.candidate.TopologyOrder;
-import io.stowage.engine.explain.Atlas;
-import io.stowage.engine.explain.Explainer;
-import io.stowage.engine.explain.Survey;
-import io.stowage.engine.former.FormerHeadroom;
-import io.stowage.engine.placement.Placement;
-import io.stowage.engine.state.ChunkSpaceTable;
-import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.DomainTable;
-import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.ExtentWidthTable;
-import io.stowage.engine.state.MemberListTable;
-import io.stowage.engine.state.NodeHealthTable;
-import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.OpenReportTable;
-import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.ProbeRings;
-import io.stowage.engine.state.QuotaTable;
-import io.stowage.engine.state.RepositionTable;
-import io.stowage.engine.state.ReservationTable;
-import io.stowage.engine.state.SlotWaiterTable;
-import io.stowage.engine.state.SpaceClass;
-import io.stowage.engine.state.SpaceLimits;
-import io.stowage.engine.state.SpaceRowTable;
-import io.stowage.engine.state.StagedRowTable;
-import io.stowage.engine.state.TakenChangeTable;
-import io.stowage.engine.state.Troubles;
+import io.stowage.engine.Limits;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 import io.stowage.engine.table.TooManyRowsException;
@@ -45,8 +12,10 @@ import java.util.stream.Stream;
 /**
  * All that the engine knows, table by table. The facts make up the state hash; what is staged travels in snapshots but is
  * no fact yet.
+ *
+ * <p>A handler is given all of them, and keeps those that it uses in final fields of its own: one load less on the hot path.
  */
-final class Tables implements AutoCloseable {
+public final class Tables implements AutoCloseable {
     /** Half of the slots that a chunk has by default: a reposition holds one at either end. */
     private static final int REPOSITIONS_PER_CHUNK = 16;
 
@@ -56,36 +25,33 @@ final class Tables implements AutoCloseable {
     /** Pools in which an extent manager has extents, on average, at most. */
     private static final int POOLS_PER_EXTENT_MANAGER = 16;
 
-    final TableMemory memory = new TableMemory();
-    final Troubles troubles = new Troubles();
-    final ClusterTable cluster;
-    final ConfigTable config;
-    final MemberListTable members;
-    final DomainTable domains;
-    final NodeTable nodes;
-    final PoolTable pools;
-    final ChunkTable chunks;
-    final ChunkSpaceTable chunkSpace;
-    final ExtentManagerTable ems;
-    final SpaceRowTable spaceRows;
-    final ReservationTable reservations;
-    final TakenChangeTable takenChanges;
-    final RepositionTable repositions;
-    final SlotWaiterTable slotWaiters;
-    final QuotaTable quotas;
-    final ExtentWidthTable extentWidths;
-    final NodeHealthTable nodeHealth;
-    final ProbeRings rings;
-    final OpenReportTable openReports;
-    final StagedRowTable stagedRows;
-    final SpaceLimits limits;
-    final RebuildHeadroom headroom;
-    final FormerLimit formerLimit;
-    final CandidateIndex candidates;
-    final List<RowTable> facts;
-    final List<RowTable> all;
+    public final TableMemory memory = new TableMemory();
+    public final Troubles troubles = new Troubles();
+    public final ClusterTable cluster;
+    public final ConfigTable config;
+    public final MemberListTable members;
+    public final DomainTable domains;
+    public final NodeTable nodes;
+    public final PoolTable pools;
+    public final ChunkTable chunks;
+    public final ChunkSpaceTable chunkSpace;
+    public final ExtentManagerTable ems;
+    public final SpaceRowTable spaceRows;
+    public final ReservationTable reservations;
+    public final TakenChangeTable takenChanges;
+    public final RepositionTable repositions;
+    public final SlotWaiterTable slotWaiters;
+    public final QuotaTable quotas;
+    public final ExtentWidthTable extentWidths;
+    public final NodeHealthTable nodeHealth;
+    public final ProbeRings rings;
+    public final OpenReportTable openReports;
+    public final StagedRowTable stagedRows;
+    public final SpaceLimits limits;
+    public final List<RowTable> facts;
+    public final List<RowTable> all;
 
-    Tables(final Limits limit) {
+    public Tables(final Limits limit) {
         cluster = new ClusterTable(memory);
         config = new ConfigTable(memory);
         members = new MemberListTable(memory);
@@ -110,11 +76,6 @@ final class Tables implements AutoCloseable {
         openReports = new OpenReportTable(memory, limit.extentManagers());
         stagedRows = new StagedRowTable(memory, limit.stagedRows());
         limits = new SpaceLimits(memory, config, chunkSpace);
-        final TopologyOrder order = new TopologyOrder(memory, chunks, nodes, domains, limit.pools());
-        final PoolFill fill = new PoolFill(limit.pools());
-        headroom = new RebuildHeadroom(config, chunks, chunkSpace, extentWidths, order, fill, limit.pools());
-        formerLimit = new FormerHeadroom(memory, cluster, config, pools, chunks, chunkSpace, limits, order, fill);
-        candidates = new CandidateIndex(memory, chunks, config, chunkSpace, limits, order, headroom, formerLimit, fill);
         facts = Stream.of(
                         List.of(cluster, config, members, domains, nodes, pools, chunks, chunkSpace),
                         chunkSpace.parts(),
@@ -133,22 +94,8 @@ final class Tables implements AutoCloseable {
         all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
     }
 
-    /** Measures what a pool can lose. */
-    HeadroomMeasure measure() {
-        return new HeadroomMeasure(
-                cluster, chunks, pools, extentWidths, chunkSpace, limits, candidates, headroom, formerLimit, config);
-    }
-
-    /** Listens to one reservation while it is applied again. */
-    Explainer explainer(final Placement placement, final long extent) {
-        final Atlas atlas = new Atlas(domains, nodes, pools, chunks, chunkSpace);
-        final Survey survey =
-                new Survey(config, chunks, nodes, nodeHealth, chunkSpace, limits, placement, measure(), atlas);
-        return new Explainer(config, chunks, limits, candidates, placement, atlas, survey, extent);
-    }
-
     /** Over the facts as the level in force lays them out: a member with an older program, which knows no more of them, finds the same. */
-    long hash() {
+    public long hash() {
         final int level = cluster.level();
         long hash = 0;
         for (int i = 0; i < facts.size(); i++) {
@@ -161,7 +108,7 @@ final class Tables implements AutoCloseable {
     }
 
     /** All that a snapshot holds at a level of the rules, in its order. */
-    List<RowTable> savedAt(final int level) {
+    public List<RowTable> savedAt(final int level) {
         return all.stream().filter(table -> table.isPartOf(level)).toList();
     }
 
@@ -172,7 +119,7 @@ final class Tables implements AutoCloseable {
      * @param other to leave empty of gaps.
      * @throws TooManyRowsException if it does not fit, with all limits that are too low.
      */
-    void takeOver(final Tables other) {
+    public void takeOver(final Tables other) {
         other.spaceRows.pack(other.ems);
         other.reservations.pack(other.ems);
         other.repositions.pack(other.ems);
@@ -213,8 +160,8 @@ final class Tables implements AutoCloseable {
                 + last + ": set it to " + needed + " or more");
     }
 
-    /** Rebuilds all that is derived from rows that were just loaded. */
-    void rebuildIndexes() {
+    /** Rebuilds the indexes of rows that were just loaded. */
+    public void rebuildIndexes() {
         openReports.fill();
         domains.rebuildIndex();
         nodes.rebuildIndex();
@@ -229,7 +176,6 @@ final class Tables implements AutoCloseable {
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);
         limits.rebuild(chunks);
-        candidates.invalidate();
     }
 
     @Override
