@@ -225,7 +225,7 @@ public final class CandidateIndex {
         }
     }
 
-    /** Whether a chunk takes new segments at all: true if it is IN_USE, HEALTHY and not isolated. */
+    /** Whether a chunk takes new segments at all: no {@link ChunkFilter} of its state stops it. */
     public boolean isEligible(final int chunk) {
         return eligibility.isEligible(chunk);
     }

@@ -1,7 +1,5 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.codecs.AdminState;
-import io.stowage.codecs.Health;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceLimits;
@@ -27,9 +25,7 @@ final class ChunkEligibility {
 
     /** Whether a chunk takes new segments at all. */
     boolean isEligible(final int chunk) {
-        return chunks.adminState(chunk) == AdminState.IN_USE.value()
-                && chunks.health(chunk) == Health.HEALTHY.value()
-                && chunks.isolation(chunk) == 0;
+        return ChunkFilter.byState(chunks, chunk) == ChunkFilter.NONE;
     }
 
     /** Bits of the views of a tier that a chunk belongs in. */

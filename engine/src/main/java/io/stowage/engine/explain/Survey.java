@@ -1,7 +1,7 @@
 package io.stowage.engine.explain;
 
-import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.ChunkFilter;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.explain.Explanation.Lack;
@@ -22,11 +22,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Looks at every chunk: what each filter leaves, and on how many nodes, racks and zones that stands. */
+/** Looks at every chunk: what each {@link ChunkFilter} leaves, and on how many nodes, racks and zones that stands. */
 final class Survey {
-    /** Filters that a chunk passes which could be chosen. */
-    private static final int PASSED = 8;
-
     private final ConfigTable config;
     private final NodeHealthTable paths;
     private final ChunkTable chunks;
@@ -52,7 +49,7 @@ final class Survey {
     Explanation.Funnel funnel(final int pool, final int spaceClass, final long bytes, final boolean protects) {
         final int tier = SpaceClass.tier(spaceClass);
         int largest = RowTable.NONE;
-        final int[] left = new int[PASSED];
+        final int[] left = new int[ChunkFilter.COUNT];
         final int[] lacks = new int[Lack.values().length];
         final List<Explanation.HeldBack> heldBack = new ArrayList<>();
         final BitSet nodesLeft = new BitSet();
@@ -62,20 +59,18 @@ final class Survey {
             if (!chunks.isUsed(chunk)) {
                 continue;
             }
-            final int passed = passed(chunk, pool, spaceClass, bytes, protects);
-            for (int i = 0; i < passed; i++) {
-                left[i]++;
-            }
-            if (passed > 1
+            final ChunkFilter stop = stoppedBy(chunk, pool, spaceClass, bytes, protects);
+            stop.countPassed(left);
+            if (stop != ChunkFilter.POOL
                     && (largest == RowTable.NONE || space.capacity(chunk, tier) > space.capacity(largest, tier))) {
                 largest = chunk;
             }
-            if (passed > 1 && passed < 5) {
+            if (stop.isOfState()) {
                 heldBack.add(atlas.heldBack(chunk));
             }
-            if (passed == 6) {
+            if (stop == ChunkFilter.SPACE) {
                 lacks[lackOf(chunk, spaceClass, bytes, protects).ordinal()]++;
-            } else if (passed == left.length) {
+            } else if (stop == ChunkFilter.NONE) {
                 final int node = chunks.node(chunk);
                 nodesLeft.set(node);
                 racksLeft.set(nodes.rack(node));
@@ -84,14 +79,14 @@ final class Survey {
         }
         return new Explanation.Funnel(
                 atlas.poolOfRow(pool),
-                left[0],
-                left[1],
-                left[2],
-                left[3],
-                left[4],
-                left[5],
-                left[6],
-                left[7],
+                chunks.count(),
+                left[ChunkFilter.POOL.ordinal()],
+                left[ChunkFilter.IN_USE.ordinal()],
+                left[ChunkFilter.HEALTHY.ordinal()],
+                left[ChunkFilter.NOT_ISOLATED.ordinal()],
+                left[ChunkFilter.TIER.ordinal()],
+                left[ChunkFilter.SPACE.ordinal()],
+                left[ChunkFilter.SPREAD.ordinal()],
                 nodesLeft.cardinality(),
                 racksLeft.cardinality(),
                 zonesLeft.cardinality(),
@@ -100,28 +95,16 @@ final class Survey {
                 List.copyOf(heldBack));
     }
 
-    /** How many filters a chunk passes, one after the other. */
-    private int passed(
+    private ChunkFilter stoppedBy(
             final int chunk, final int pool, final int spaceClass, final long bytes, final boolean protects) {
-        if (chunks.pool(chunk) != pool) {
-            return 1;
-        }
-        if (chunks.adminState(chunk) != AdminState.IN_USE.value()) {
-            return 2;
-        }
-        if (chunks.health(chunk) != Health.HEALTHY.value()) {
-            return 3;
-        }
-        if (chunks.isolation(chunk) != 0) {
-            return 4;
-        }
-        if (!chunks.offers(chunk, SpaceClass.tier(spaceClass))) {
-            return 5;
+        final ChunkFilter stop = ChunkFilter.beforeSpace(chunks, chunk, pool, SpaceClass.tier(spaceClass));
+        if (stop != ChunkFilter.NONE) {
+            return stop;
         }
         if (!limits.fits(chunk, spaceClass, bytes, protects)) {
-            return 6;
+            return ChunkFilter.SPACE;
         }
-        return placement.isFeasible(chunk) ? PASSED : PASSED - 1;
+        return placement.isFeasible(chunk) ? ChunkFilter.NONE : ChunkFilter.SPREAD;
     }
 
     private Lack lackOf(final int chunk, final int spaceClass, final long bytes, final boolean protects) {
@@ -161,7 +144,7 @@ final class Survey {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk)
                     && chunks.slots(chunk) < slotLimit()
-                    && passed(chunk, pool, spaceClass, bytes, protects) == PASSED) {
+                    && stoppedBy(chunk, pool, spaceClass, bytes, protects) == ChunkFilter.NONE) {
                 final int node = chunks.node(chunk);
                 free++;
                 reachable += sourceNodes.stream().anyMatch(each -> paths.isPathGood(nodes, each, node)) ? 1 : 0;

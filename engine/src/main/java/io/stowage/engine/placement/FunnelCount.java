@@ -3,6 +3,7 @@ package io.stowage.engine.placement;
 import io.stowage.codecs.FunnelEncoder;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
+import io.stowage.engine.candidate.ChunkFilter;
 import io.stowage.engine.candidate.RoomIndex;
 import io.stowage.engine.candidate.StateCounts;
 import io.stowage.engine.candidate.TopologyOrder;
@@ -10,7 +11,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * Why a request cannot be granted: how many chunks are left after each filter. A look at all chunks counts for all items of a
+ * Why a request cannot be granted: how many chunks are left after each {@link ChunkFilter}. A look at all chunks counts for all items of a
  * command: what a state filters is counted once for each pool, and the rooms are followed from item to item.
  */
 public final class FunnelCount {
@@ -53,11 +54,11 @@ public final class FunnelCount {
     public void count(final PlacementRequest request) {
         states.count(request.pool(), SpaceClass.tier(request.spaceClass()));
         registered = chunks.count();
-        inPool = states.inPool();
-        inUse = states.inUse();
-        healthy = states.healthy();
-        notIsolated = states.notIsolated();
-        tier = states.offersTier();
+        inPool = states.leftBy(ChunkFilter.POOL);
+        inUse = states.leftBy(ChunkFilter.IN_USE);
+        healthy = states.leftBy(ChunkFilter.HEALTHY);
+        notIsolated = states.leftBy(ChunkFilter.NOT_ISOLATED);
+        tier = states.leftBy(ChunkFilter.TIER);
         final int view = CandidateView.view(request.limitedClass(), request.protects(), false);
         rooms.open(view);
         space = countSpace(request.pool(), view, request.segmentBytes());

@@ -21,7 +21,7 @@ final class PlacementFaults {
     private static final String ALLOWED = "placement.AllowedRegion";
     private static final String CHOICE = "placement.RegionChoice";
     private static final String ELIGIBILITY = "candidate.ChunkEligibility";
-    private static final EngineFault.Part IS_ELIGIBLE = EngineFault.in(ELIGIBILITY, "isEligible");
+    private static final EngineFault.Part IS_ELIGIBLE = EngineFault.in("candidate.ChunkFilter", "byState");
     private static final EngineFault.Part START = EngineFault.in(PLACEMENT, "startAgain");
     private static final EngineFault.Part BEGIN = EngineFault.in(CHOICE, "beginExtent");
     private static final EngineFault.Part STRICT_LEVEL = EngineFault.in(PLACEMENT, "strictLevel");
