@@ -15,7 +15,8 @@ import io.stowage.engine.state.Tables;
  * the last space of a cluster is found as surely. {@link CandidateViews} hold both; this class keeps them, and all else that is derived from
  * the tables, up to date.
  *
- * <p>Everything is derived: after a change of the topology or the configuration it is made anew when somebody asks.
+ * <p>Everything is derived: after a change of the topology or the configuration it is made anew when somebody asks. While an item of a
+ * reservation is placed it may be ahead of the tables; {@code space.Grant} says when.
  */
 public final class CandidateIndex {
     private static final int FEW_CHANGES = 1_024;

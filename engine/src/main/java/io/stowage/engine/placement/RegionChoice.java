@@ -88,7 +88,7 @@ public final class RegionChoice {
         return full[i];
     }
 
-    /** Whether nothing but the figures of the candidates counts, as long as one is found. */
+    /** Whether nothing but the figures of the candidates counts, as long as one is found. Else the tables must be up to date: {@code space.Grant} sees to it. */
     boolean goesByCandidates() {
         return load.isPlain() && preferred == RowTable.NONE && !isOversize && !isTraced;
     }

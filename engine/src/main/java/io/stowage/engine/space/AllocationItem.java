@@ -24,7 +24,10 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. */
+/**
+ * One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. {@link Grant} says when the tables have what
+ * was placed.
+ */
 public final class AllocationItem extends ReservationItem {
     private static final int DEFAULT_POOL_ROW = 0;
 
@@ -184,27 +187,24 @@ public final class AllocationItem extends ReservationItem {
     }
 
     private boolean grantExtent() {
-        grant.count();
-        if (!grant.hasRowsFor(segmentsPerExtent)) {
+        if (!grant.beginExtent(segmentsPerExtent)) {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
             return false;
         }
         final boolean isChosen = grant.size() == 0 && speculation.take(request, grant.segments());
         if (!isChosen && !choose()) {
-            grant.write();
             refuseForChunks();
             return false;
         }
         final long bytes = segmentsPerExtent * segmentBytes;
         final long left = leavesHeadroom ? headroomFor(bytes) : bytes;
         if (left < bytes) {
-            grant.write();
             if (isChosen) {
                 beginExtent();
             } else {
                 placement.startAgain();
             }
-            funnel.count(request);
+            grant.countFunnel(funnel, request);
             refuse(ResultCode.NO_SPACE, Reason.REBUILD_HEADROOM, Math.max(0, left), bytes);
             return false;
         }
@@ -213,20 +213,12 @@ public final class AllocationItem extends ReservationItem {
     }
 
     private long headroomFor(final long bytes) {
-        final int tier = SpaceClass.tier(spaceClass);
-        final long known = limit.known(request.pool(), tier, request.width());
-        if (known >= bytes) {
-            return known;
-        }
-        grant.write();
-        return limit.left(request.pool(), tier, request.width());
+        return grant.headroom(limit, request.width(), bytes);
     }
 
     private boolean choose() {
         beginExtent();
-        if (!placement.goesByCandidates()) {
-            grant.write();
-        }
+        grant.beforeChoice(placement);
         final PlacedSegments chosen = grant.segments();
         final int start = grant.size();
         final int end = start + segmentsPerExtent;

@@ -2,7 +2,11 @@ package io.stowage.engine.space;
 
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
+import io.stowage.engine.placement.FunnelCount;
+import io.stowage.engine.placement.Placement;
+import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.state.SpaceClass;
 
 /**
@@ -18,8 +22,20 @@ import io.stowage.engine.state.SpaceClass;
  *  segments   0 ....... written ....... counted ....... granted
  * </pre>
  *
- * A sender waits for the first state alone, and many segments are written at once, so that they wait for memory together. Whoever looks at
- * the tables, and not just at the index, calls {@link #write} first.
+ * A sender waits for the first state alone, and many segments are written at once, so that they wait for memory together. So the tables may lag
+ * behind, but only within an item and its reply. This class alone decides when they catch up:
+ *
+ * <pre>
+ *  before                          what was granted is
+ *  the next extent                 counted; written too where a chunk nears a limit, or the rooms of all are followed
+ *  a choice that reads the tables  written ({@link Placement#goesByCandidates} says which does not)
+ *  a refusal for want of rows      written: it may have needed fewer than one a segment
+ *  a look at the headroom          written, unless the index knows that there is enough
+ *  the funnel of a refusal         written
+ *  the next item, or command       written
+ * </pre>
+ *
+ * The destination of a reposition is written at once.
  */
 public final class Grant {
     private final Reservations reservations;
@@ -78,8 +94,38 @@ public final class Grant {
         return reservations.hasRoomFor(more);
     }
 
+    /** Starts an extent of so many segments: false where the tables have no rows for them. */
+    boolean beginExtent(final int count) {
+        count();
+        return hasRowsFor(count);
+    }
+
+    /** The placement has begun an extent, and is about to choose. */
+    void beforeChoice(final Placement placement) {
+        if (!placement.goesByCandidates()) {
+            write();
+        }
+    }
+
+    /** What new data may take beside what was granted, bytes: exact where that is less than is wanted, else at least as much. */
+    long headroom(final NewDataLimit limit, final int width, final long wantedBytes) {
+        final int tier = SpaceClass.tier(segments.spaceClass());
+        final long known = limit.known(segments.pool(), tier, width);
+        if (known >= wantedBytes) {
+            return known;
+        }
+        write();
+        return limit.left(segments.pool(), tier, width);
+    }
+
+    /** Counts which chunks are left beside what was granted, for a refusal. */
+    void countFunnel(final FunnelCount funnel, final PlacementRequest request) {
+        write();
+        funnel.count(request);
+    }
+
     /** Has the next choice know of the extent that was granted last, which has no chunk twice. */
-    void count() {
+    private void count() {
         if (counted < granted) {
             final int from = counted;
             counted = granted;
@@ -91,7 +137,7 @@ public final class Grant {
     }
 
     /** Brings every table up to date. */
-    void write() {
+    private void write() {
         count();
         writeRows();
     }

@@ -47,7 +47,7 @@ abstract class ReservationItem {
 
     /** No chunk is left for the next segment. */
     final void refuseForChunks() {
-        funnel.count(request);
+        grant.countFunnel(funnel, request);
         refuse(funnel.lacksDomain() ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE, Reason.NONE);
     }
 
