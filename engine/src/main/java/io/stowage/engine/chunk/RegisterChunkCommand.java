@@ -13,7 +13,6 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.command.ToldCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
@@ -23,28 +22,9 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.Topology;
 
-/**
- * Registration of chunks: idempotent; an unknown node is created on the way.
- *
- * <p>A chunk is known by the id that its disk carries. Who tells none is known by address and port. So a disk that is found at another address is the same chunk, and
- * another disk at the same address is another one:
- *
- * <pre>
- *  the id that it tells    where it registers          what it is
- *  none                    free, or a chunk is there   a new chunk, or that one
- *  none, but would keep it one that has its id on disk a new chunk; the other one's disk is nobody knows where
- *  of a chunk              there, or free              that chunk, from now on there
- *  of a chunk              another one is there        that chunk; the other one's disk is nobody knows where
- *  of one that speaks      elsewhere                   refused: two disks carry one identity
- *  of a removed one        anywhere                    refused, unless it was registered there again and never heard from
- *  never given here        free, or a chunk is there   a chunk of that id: this state is older than it
- * </pre>
- *
- * A daemon that keeps the id on its disk {@linkplain Claim claims} the chunk. Up to level 2 of the rules address and port count alone, and an id is heeded after a start afresh only.
- */
+/** Registration of chunks: idempotent; an unknown node is created on the way. {@link DiskIdentity} says which chunk a disk is. */
 public final class RegisterChunkCommand {
     private static final int DEFAULT_POOL_ROW = 0;
-    private static final int NO_ID = 0;
 
     private final ClusterTable cluster;
     private final Topology topology;
@@ -53,6 +33,7 @@ public final class RegisterChunkCommand {
     private final ChunkTable chunks;
     private final ChunkPlaces places;
     private final SpaceAccounting accounting;
+    private final DiskIdentity identity;
     private final Troubles troubles;
     private final Replies replies;
     private final RegisterChunkDecoder registerChunk = new RegisterChunkDecoder();
@@ -72,6 +53,7 @@ public final class RegisterChunkCommand {
         this.topology = topology;
         this.places = places;
         this.accounting = accounting;
+        identity = new DiskIdentity(tables, accounting);
         this.replies = replies;
     }
 
@@ -103,108 +85,55 @@ public final class RegisterChunkCommand {
         } else {
             final int node = nodes.findByIp(ipHigh, ipLow);
             final int there = node == RowTable.NONE ? RowTable.NONE : chunks.findByEndpoint(node, port);
-            final int had =
-                    cluster.level() >= RulesLevel.V0_3 ? (int) command.header().sender() : NO_ID;
-            final int of = had == NO_ID ? RowTable.NONE : chunks.findById(had);
-            final int known = of == RowTable.NONE && isTheOneThere(command, had, there) ? there : of;
-            if (known == RowTable.NONE) {
-                if (had != NO_ID && cluster.isRemovedChunkId(had)) {
+            final int had = (int) command.header().sender();
+            final long incarnation = command.header().incarnation();
+            switch (identity.identify(command, there, registerChunk.keepsId() == BooleanType.TRUE)) {
+                case NEW -> create(command, node, there, pool);
+                case KNOWN -> update(command, node, there, namesPool ? pool : chunks.pool(identity.chunk()));
+                case REMOVED ->
                     replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, Integer.toUnsignedLong(had));
-                } else {
-                    create(command, node, there, ipHigh, ipLow, port, pool, rawCapacityBytes);
+                case SAME_INCARNATION ->
+                    replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
+                case SECOND_DISK -> {
+                    if (command.header().role() == Role.CHUNK) {
+                        troubles.noteSecondDisk(had, command.timestampMs(), ipHigh, ipLow, port);
+                    }
+                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(had));
                 }
-            } else if (known != there && keepsId(command) && hasClaimed(command, known)) {
-                // Clones that start in the same millisecond: their keepalives could not be told apart. This one takes
-                // another incarnation.
-                final long incarnation = command.header().incarnation();
-                replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
-            } else if (known != there && isHeld(command, known)) {
-                if (command.header().role() == Role.CHUNK) {
-                    troubles.noteSecondDisk(had, command.timestampMs(), ipHigh, ipLow, port);
-                }
-                replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(had));
-            } else if (chunks.pool(known) != pool && namesPool) {
-                replies.send(
-                        command,
-                        ResultCode.CONFLICT,
-                        Reason.POOL_DIFFERS,
-                        pools.id(chunks.pool(known)),
-                        pools.id(pool));
-            } else if (isGrowthLicensed(command, rawCapacityBytes - chunks.rawCapacityBytes(known))) {
-                final int newNode = known == there ? node : nodeOf(command, node, ipHigh, ipLow);
-                if (newNode == RowTable.NONE) {
-                    return;
-                }
-                if (known != there) {
-                    displace(command, there);
-                    final int left = chunks.node(known);
-                    places.move(command, known, newNode, port);
-                    topology.removeIfEmpty(left);
-                    topology.changed(command);
-                }
-                claim(command, known, known != there);
-                grow(known, rawCapacityBytes - chunks.rawCapacityBytes(known));
-                if (!areUnknown) {
-                    chunks.capabilities(known, ToldCapabilities.counting(command, cluster, capabilities));
-                }
-                reply(command, known);
             }
         }
     }
 
-    /** Whether a disk that tells no id, or that of no chunk, is the chunk at its address. */
-    private boolean isTheOneThere(final CommandContext command, final int had, final int there) {
-        if (there == RowTable.NONE) {
-            return false;
+    /** A known chunk may have moved or grown, but stays in its pool. */
+    private void update(final CommandContext command, final int knownNode, final int there, final int pool) {
+        final int chunk = identity.chunk();
+        final long growth = registerChunk.rawCapacityBytes() - chunks.rawCapacityBytes(chunk);
+        if (chunks.pool(chunk) != pool) {
+            replies.send(
+                    command, ResultCode.CONFLICT, Reason.POOL_DIFFERS, pools.id(chunks.pool(chunk)), pools.id(pool));
+            return;
         }
-        if (had != NO_ID) {
-            return cluster.isRemovedChunkId(had) && (isVacant(there) || isRepeated(command, there));
+        if (!isGrowthLicensed(command, growth)) {
+            return;
         }
-        // A daemon that has kept no id so far begins to: its disk cannot be told from a new one.
-        final boolean isKnownByAddress = chunks.claim(there) == Claim.ANYBODY && !isNeverHeard(there);
-        return !keepsId(command) || isKnownByAddress || isVacant(there) || isRepeated(command, there);
-    }
-
-    /** An operator registered the place, and no disk has taken it. Of an id from before this state, that is not known. */
-    private boolean isVacant(final int chunk) {
-        return chunks.claim(chunk) == Claim.ANYBODY
-                && isNeverHeard(chunk)
-                && chunks.spaceRows(chunk) == 0
-                && cluster.hasGivenChunkId(chunks.id(chunk));
-    }
-
-    /** The process that was given this chunk asks again, or its request comes late, over a session that it has left. */
-    private boolean isRepeated(final CommandContext command, final int chunk) {
-        return hasClaimed(command, chunk)
-                && (isNeverHeard(chunk) || command.sessionId() < accounting.measuredOver(chunk));
-    }
-
-    /** Whether a chunk stays where it is. One that was never heard may go to a claim: that shuts out whoever registered it before. */
-    private boolean isHeld(final CommandContext command, final int chunk) {
-        return chunks.isPresent(chunk) && !(isNeverHeard(chunk) && keepsId(command));
-    }
-
-    private boolean hasClaimed(final CommandContext command, final int chunk) {
-        return chunks.claim(chunk) == Claim.of(command.header().incarnation());
-    }
-
-    private boolean isNeverHeard(final int chunk) {
-        return chunks.incarnation(chunk) == 0;
-    }
-
-    private boolean keepsId(final CommandContext command) {
-        return cluster.level() >= RulesLevel.V0_3
-                && command.header().role() == Role.CHUNK
-                && registerChunk.keepsId() == BooleanType.TRUE;
-    }
-
-    /** An operator's word does not speak for a daemon: where it moves a chunk that was claimed, the daemon has to confirm it. */
-    private void claim(final CommandContext command, final int chunk, final boolean isMoved) {
-        if (command.header().role() == Role.CHUNK) {
-            chunks.claim(chunk, keepsId(command) ? Claim.of(command.header().incarnation()) : Claim.ANYBODY);
-        } else if (isMoved && chunks.claim(chunk) != Claim.ANYBODY) {
-            chunks.claim(chunk, Claim.NOBODY);
+        if (chunk != there) {
+            final int node = nodeOf(command, knownNode);
+            if (node == RowTable.NONE) {
+                return;
+            }
+            displace(command, there);
+            final int left = chunks.node(chunk);
+            places.move(command, chunk, node, registerChunk.port());
+            topology.removeIfEmpty(left);
+            topology.changed(command);
         }
+        identity.claim(command, chunk, chunk != there);
+        grow(chunk, growth);
+        final long capabilities = registerChunk.capabilities();
+        if (!ToldCapabilities.areUnknown(command, cluster, capabilities)) {
+            chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, capabilities));
+        }
+        reply(command, chunk);
     }
 
     private void displace(final CommandContext command, final int chunk) {
@@ -230,15 +159,8 @@ public final class RegisterChunkCommand {
         return true;
     }
 
-    private void create(
-            final CommandContext command,
-            final int knownNode,
-            final int there,
-            final long ipHigh,
-            final long ipLow,
-            final int port,
-            final int pool,
-            final long rawCapacityBytes) {
+    private void create(final CommandContext command, final int knownNode, final int there, final int pool) {
+        final long rawCapacityBytes = registerChunk.rawCapacityBytes();
         if (!isLicensed(command, knownNode == RowTable.NONE, rawCapacityBytes)) {
             return;
         }
@@ -246,13 +168,13 @@ public final class RegisterChunkCommand {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, chunks.capacity(), chunks.count());
             return;
         }
-        final int node = nodeOf(command, knownNode, ipHigh, ipLow);
+        final int node = nodeOf(command, knownNode);
         if (node == RowTable.NONE) {
             return;
         }
         displace(command, there);
-        final int chunk = chunks.create(newId(command), node, port, pool);
-        claim(command, chunk, false);
+        final int chunk = chunks.create(identity.newId(command), node, registerChunk.port(), pool);
+        identity.claim(command, chunk, false);
         accounting.open(chunk);
         chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, registerChunk.capabilities()));
         chunks.rawCapacityBytes(chunk, rawCapacityBytes);
@@ -263,26 +185,15 @@ public final class RegisterChunkCommand {
         reply(command, chunk);
     }
 
-    private int nodeOf(final CommandContext command, final int known, final long ipHigh, final long ipLow) {
-        final int node = known == RowTable.NONE ? topology.createUnplaced(ipHigh, ipLow) : known;
+    private int nodeOf(final CommandContext command, final int known) {
+        final int node = known == RowTable.NONE
+                ? topology.createUnplaced(
+                        registerChunk.ip().high(), registerChunk.ip().low())
+                : known;
         if (node == RowTable.NONE) {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.capacity(), nodes.count());
         }
         return node;
-    }
-
-    /** A chunk keeps its id over a state that was started afresh, or is older than it, for extent managers know it by that. */
-    private int newId(final CommandContext command) {
-        final int had = (int) command.header().sender();
-        final boolean isHeeded = cluster.isFromBefore(had) || (had != NO_ID && cluster.level() >= RulesLevel.V0_3);
-        if (isHeeded && chunks.findById(had) == RowTable.NONE) {
-            return had;
-        }
-        int next = cluster.nextChunkId();
-        while (chunks.findById(next) != RowTable.NONE) {
-            next = cluster.nextChunkId();
-        }
-        return next;
     }
 
     private boolean isLicensed(final CommandContext command, final boolean newNode, final long rawCapacityBytes) {
