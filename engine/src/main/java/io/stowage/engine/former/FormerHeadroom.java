@@ -40,7 +40,7 @@ import java.util.Arrays;
  * Where no extent as wide as the widest can be rebuilt after the worst loss, nothing is kept.
  *
  * <p>That leaves room enough, and not always where it is needed: from {@link RulesLevel#V0_2} on, {@link RebuildRoom} says what is left, and
- * domains are kept for as long as their loss can be rebuilt.
+ * domains are kept for as long as their loss can be rebuilt. So level 1 alone reads the sums; without them each of its decisions near the limit would look at all chunks.
  */
 public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private static final int SIZE = 0;
