@@ -119,11 +119,11 @@ final class CommandDispatcher {
         clusterCommands = new ClusterCommands(tables, candidates, replies);
         capabilities = new Capabilities(tables, replies);
         memberList = new MemberListCommand(tables.members, replies);
-        final Renumbering renumbering = new Renumbering(tables, topology);
-        nodeCommands = new NodeCommands(tables, topology, renumbering, replies);
-        poolCommands = new PoolCommands(tables, replies);
         isolationCommands = new IsolationCommands(tables, chunkStates, replies);
         places = new ChunkPlaces(tables, chunkStates, isolationCommands);
+        final Renumbering renumbering = new Renumbering(tables, topology, places::voidClaims);
+        nodeCommands = new NodeCommands(tables, topology, renumbering, replies);
+        poolCommands = new PoolCommands(tables, replies);
         registerChunk = new RegisterChunkCommand(tables, topology, places, accounting, replies);
         chunkCommands = new ChunkCommands(
                 tables,

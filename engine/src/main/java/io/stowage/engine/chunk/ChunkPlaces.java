@@ -100,6 +100,15 @@ public final class ChunkPlaces {
         }
     }
 
+    /** A node has got another address. Daemons have claimed their chunks for the address that they told, and may still run there. */
+    public void voidClaims(final int node) {
+        for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
+            if (chunks.claim(chunk) != Claim.ANYBODY) {
+                chunks.claim(chunk, Claim.NOBODY);
+            }
+        }
+    }
+
     /** Counts the chunks of each node anew, and the silent ones among them. */
     public void verify() {
         for (int node = 0; node < nodes.highWater(); node++) {

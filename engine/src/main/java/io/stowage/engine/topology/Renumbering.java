@@ -2,7 +2,6 @@ package io.stowage.engine.topology;
 
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
@@ -10,6 +9,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
+import java.util.function.IntConsumer;
 
 /**
  * A node that has got another address stays the node that it was, with its id, place and chunks. It is known by two things together: one of its chunks registers it, and
@@ -21,13 +21,20 @@ public final class Renumbering {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final Topology topology;
+    private final IntConsumer voidClaims;
 
-    public Renumbering(final Tables tables, final Topology topology) {
+    /**
+     * Chunks are changed by a later package, so it is called back.
+     *
+     * @param voidClaims of the chunks on a node, given its row.
+     */
+    public Renumbering(final Tables tables, final Topology topology, final IntConsumer voidClaims) {
         cluster = tables.cluster;
         config = tables.config;
         nodes = tables.nodes;
         chunks = tables.chunks;
         this.topology = topology;
+        this.voidClaims = voidClaims;
     }
 
     /**
@@ -53,22 +60,13 @@ public final class Renumbering {
         if (there != RowTable.NONE) {
             // Its address is taken: it has the one that became free until it tells its own.
             nodes.ip(there, nodes.ipHigh(node), nodes.ipLow(node));
-            voidClaims(there);
+            voidClaims.accept(there);
         }
         nodes.ip(node, ipHigh, ipLow);
-        voidClaims(node);
+        voidClaims.accept(node);
         cluster.raiseNodeMapVersion();
         topology.changed(command);
         return true;
-    }
-
-    /** Daemons have claimed their chunks for the address that they told, and may still run there. */
-    private void voidClaims(final int node) {
-        for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
-            if (chunks.claim(chunk) != Claim.ANYBODY) {
-                chunks.claim(chunk, Claim.NOBODY);
-            }
-        }
     }
 
     private boolean isCalled(final int node, final PlaceNames names) {
