@@ -1,7 +1,8 @@
 package io.stowage.server;
 
 import io.stowage.engine.Limits;
-import io.stowage.server.replay.ReplayProgress;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import java.util.UUID;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -23,10 +24,14 @@ import org.jspecify.annotations.Nullable;
  * here may be called from any thread unless they say otherwise.
  */
 public final class StandaloneServer implements AutoCloseable {
+    private final Context context;
+    private final Host host;
     private final ServerAssembly assembly;
 
-    private StandaloneServer(final ServerAssembly assembly) {
-        this.assembly = assembly;
+    private StandaloneServer(final Context context, final Host host) {
+        this.context = context;
+        this.host = host;
+        this.assembly = new ServerAssembly(context, host);
     }
 
     /**
@@ -38,12 +43,12 @@ public final class StandaloneServer implements AutoCloseable {
      * @throws io.stowage.server.journal.JournalException the same, for the journal and its directory.
      */
     public static StandaloneServer launch(final Context context) {
-        return new StandaloneServer(ServerAssembly.start(context.conclude()));
+        return Host.start(context.conclude(), host -> new StandaloneServer(context, host));
     }
 
     /** The settings of this server. */
     public Context context() {
-        return assembly.context();
+        return context;
     }
 
     /** The cluster that this server is, fixed or generated at its first start. */
@@ -67,7 +72,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where metrics, health and readiness are served: as in {@code http://localhost:5707}; null: nowhere. */
     public @Nullable String adminUrl() {
-        return assembly.adminUrl();
+        return host.adminUrl();
     }
 
     /** How long the log is: position of the newest entry, bytes; a moment old. */
@@ -77,7 +82,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where clients of this machine find the media driver. */
     public String aeronDirectoryName() {
-        return assembly.context().media().aeronDirectoryName();
+        return context.media().aeronDirectoryName();
     }
 
     /**
@@ -105,7 +110,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Where it stood when it stopped: the summary; null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
-        return assembly.summary();
+        return host.summary();
     }
 
     /**
@@ -119,9 +124,6 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Settings of a server; concluded by {@link #launch}. */
     public static final class Context extends HostContext<Context> {
-        /** Default of {@link #maxBatchCommands(int)}. */
-        public static final int MAX_BATCH_COMMANDS_DEFAULT = 1_024;
-
         /** Default of {@link #limits(Limits)}: as many extent managers as there may be, for one server has no others that would have to agree. */
         public static final Limits LIMITS_DEFAULT = Limits.defaults().withExtentManagers(Limits.MAX_EXTENT_MANAGERS);
 
@@ -130,16 +132,18 @@ public final class StandaloneServer implements AutoCloseable {
 
         private @Nullable UUID clusterId;
         private int[] startAfresh = {};
-        private int maxBatchCommands = MAX_BATCH_COMMANDS_DEFAULT;
         private boolean useAgentInvoker;
         private int datagramPort = NO_DATAGRAMS;
-        private ReplayProgress replayProgress = ReplayProgress.NONE;
         private EpochClock epochClock = SystemEpochClock.INSTANCE;
         private NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
         /** With the defaults, and no directory yet. */
         public Context() {
-            super(LIMITS_DEFAULT);
+            this(new HostConfig().limits(LIMITS_DEFAULT));
+        }
+
+        public Context(final HostConfig config) {
+            super(config);
         }
 
         @Override
@@ -206,16 +210,13 @@ public final class StandaloneServer implements AutoCloseable {
             return clusterId;
         }
 
-        /** Commands and queries that one turn of the loop takes at most. */
         public Context maxBatchCommands(final int value) {
-            requireNotConcluded();
-            maxBatchCommands = value;
+            config().set(Key.SERVER_MAX_BATCH_COMMANDS, value);
             return this;
         }
 
-        /** {@return requests of one turn of the loop} */
         public int maxBatchCommands() {
-            return maxBatchCommands;
+            return config().smallNumber(Key.SERVER_MAX_BATCH_COMMANDS);
         }
 
         /**
@@ -232,18 +233,6 @@ public final class StandaloneServer implements AutoCloseable {
         /** {@return whether the caller runs the loop} */
         public boolean useAgentInvoker() {
             return useAgentInvoker;
-        }
-
-        /** Told how far the replay at start has come. */
-        public Context replayProgress(final ReplayProgress value) {
-            requireNotConcluded();
-            replayProgress = value;
-            return this;
-        }
-
-        /** {@return told about the replay} */
-        public ReplayProgress replayProgress() {
-            return replayProgress;
         }
 
         /**
@@ -292,18 +281,17 @@ public final class StandaloneServer implements AutoCloseable {
                     startAfresh.length <= limits().extentManagers(),
                     "startAfresh names " + startAfresh.length + " extent managers, but the limit is "
                             + limits().extentManagers());
-            require(maxBatchCommands > 0, "maxBatchCommands must be positive: " + maxBatchCommands);
-            sessions().conclude();
-            media().conclude(directory());
-            journal().directory(directory()).epochClock(epochClock);
+            journal().epochClock(epochClock);
             checkCommandLength(longestCommandOfBatch(), "a batch of the journal");
+            // Now, so that a wrong setting of the journal leaves the directory untouched.
+            journal().copy().conclude();
             return this;
         }
 
         @Override
         public String toString() {
-            return "StandaloneServer.Context{clusterId=" + clusterId + ", maxBatchCommands=" + maxBatchCommands
-                    + ", useAgentInvoker=" + useAgentInvoker + ", " + super.toString() + '}';
+            return "StandaloneServer.Context{clusterId=" + clusterId + ", useAgentInvoker=" + useAgentInvoker + ", "
+                    + super.toString() + '}';
         }
     }
 }

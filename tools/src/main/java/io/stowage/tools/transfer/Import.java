@@ -3,9 +3,10 @@ package io.stowage.tools.transfer;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.DirectoryOwner;
 import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.config.Key;
 import io.stowage.sim.scenario.ScenarioException;
 import io.stowage.sim.scenario.ScenarioRunner;
 import io.stowage.sim.scenario.ScenarioTarget;
@@ -13,7 +14,6 @@ import io.stowage.sim.scenario.ServerTarget;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.config.Key;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.output.Json;
@@ -78,7 +78,7 @@ public final class Import implements Runnable {
     @Override
     public void run() {
         final Path path = directory.create();
-        if (DirectoryOwner.hasServerState(path) || DirectoryOwner.hasClusterState(path)) {
+        if (HostDirectory.hasServerState(path) || HostDirectory.hasClusterState(path)) {
             throw new ToolException(path + " holds a state already; choose an empty directory with --dir");
         }
         final Settings settings = Settings.load(
