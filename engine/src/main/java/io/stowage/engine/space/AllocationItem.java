@@ -7,6 +7,7 @@ import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FormerLimit;
 import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
@@ -15,15 +16,18 @@ import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.placement.Speculation;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. */
+/**
+ * One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. {@link Grant} says when the tables have what
+ * was placed.
+ */
 public final class AllocationItem extends ReservationItem {
     private static final int DEFAULT_POOL_ROW = 0;
 
@@ -44,32 +48,23 @@ public final class AllocationItem extends ReservationItem {
     private boolean leavesHeadroom;
     private NewDataLimit limit;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param former the same by the rules of before.
-     */
     public AllocationItem(
-            final ClusterTable cluster,
+            final Tables tables,
             final NominalSize nominalSize,
-            final PoolTable pools,
-            final DomainTable domains,
-            final ChunkTable chunks,
             final ExtentWidths widths,
-            final RebuildHeadroom headroom,
-            final FormerLimit former,
+            final CandidateIndex candidates,
             final Grant grant,
             final Placement placement,
             final Speculation speculation,
             final FunnelCount funnel) {
-        super(chunks, placement, funnel, grant);
-        this.cluster = cluster;
+        super(tables.chunks, placement, funnel, grant);
+        cluster = tables.cluster;
+        pools = tables.pools;
+        domains = tables.domains;
         this.nominalSize = nominalSize;
-        this.pools = pools;
-        this.domains = domains;
         this.widths = widths;
-        this.headroom = headroom;
-        this.former = former;
+        headroom = candidates.headroom();
+        former = candidates.former();
         this.speculation = speculation;
         limit = headroom;
     }
@@ -192,27 +187,24 @@ public final class AllocationItem extends ReservationItem {
     }
 
     private boolean grantExtent() {
-        grant.count();
-        if (!grant.hasRowsFor(segmentsPerExtent)) {
+        if (!grant.beginExtent(segmentsPerExtent)) {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
             return false;
         }
         final boolean isChosen = grant.size() == 0 && speculation.take(request, grant.segments());
         if (!isChosen && !choose()) {
-            grant.write();
             refuseForChunks();
             return false;
         }
         final long bytes = segmentsPerExtent * segmentBytes;
         final long left = leavesHeadroom ? headroomFor(bytes) : bytes;
         if (left < bytes) {
-            grant.write();
             if (isChosen) {
                 beginExtent();
             } else {
                 placement.startAgain();
             }
-            funnel.count(request);
+            grant.countFunnel(funnel, request);
             refuse(ResultCode.NO_SPACE, Reason.REBUILD_HEADROOM, Math.max(0, left), bytes);
             return false;
         }
@@ -221,20 +213,12 @@ public final class AllocationItem extends ReservationItem {
     }
 
     private long headroomFor(final long bytes) {
-        final int tier = SpaceClass.tier(spaceClass);
-        final long known = limit.known(request.pool(), tier, request.width());
-        if (known >= bytes) {
-            return known;
-        }
-        grant.write();
-        return limit.left(request.pool(), tier, request.width());
+        return grant.headroom(limit, request.width(), bytes);
     }
 
     private boolean choose() {
         beginExtent();
-        if (!placement.goesByCandidates()) {
-            grant.write();
-        }
+        grant.beforeChoice(placement);
         final PlacedSegments chosen = grant.segments();
         final int start = grant.size();
         final int end = start + segmentsPerExtent;
