@@ -18,7 +18,7 @@ class ClockStepTest {
 
     @BeforeEach
     void begin() {
-        fixture.nowMs = 1_800_000_000_000L;
+        fixture.local.pass(1_800_000_000_000L - fixture.local.nowMs());
     }
 
     @AfterEach
@@ -34,7 +34,7 @@ class ClockStepTest {
         fixture.tick(1_000);
 
         // when
-        fixture.nowMs += TimeUnit.SECONDS.toMillis(seconds);
+        fixture.local.pass(TimeUnit.SECONDS.toMillis(seconds));
 
         // then: one speaks on, first between the step and the next tick
         for (int second = 0; second < TIMEOUT_SECONDS - 1; second++) {
@@ -60,7 +60,7 @@ class ClockStepTest {
         fixture.healthyChunk(1, 10 * GIB);
         fixture.tick(1_000);
 
-        fixture.nowMs += TimeUnit.SECONDS.toMillis(seconds);
+        fixture.local.pass(TimeUnit.SECONDS.toMillis(seconds));
         for (int minute = 0; minute < 6; minute++) {
             fixture.tick(60_000);
         }

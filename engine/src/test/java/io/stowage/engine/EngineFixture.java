@@ -5,7 +5,6 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.codecs.wire.RegistrationWriter;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
@@ -20,13 +19,6 @@ class EngineFixture extends LoggedEngine {
     static final long MIB = 1L << 20;
     static final long GIB = 1L << 30;
     static final long EXTENT = 256 * MIB;
-
-    private final RegistrationWriter registration = new RegistrationWriter();
-    private final KeepAliveWriter alive = new KeepAliveWriter();
-    private final ReserveForAllocationWriter allocation = new ReserveForAllocationWriter();
-    private final ReserveForRepositionWriter reposition = new ReserveForRepositionWriter();
-    private final FreeWriter free = new FreeWriter();
-    private final SpaceRowsWriter rowsOfSpace = new SpaceRowsWriter();
 
     EngineFixture() {
         this(Limits.small());
@@ -55,17 +47,11 @@ class EngineFixture extends LoggedEngine {
             final String rack,
             final Role role,
             final int sender) {
-        return send(buffer -> {
-            final RegisterNodeEncoder encoder = registration.node(buffer, IpAddresses.parse(ip), name, zone, rack, "");
-            header(encoder.header(), role, sender, 0);
-            return encoder.encodedLength();
-        });
+        return local.registerNode(sender(role, sender, 0), IpAddresses.parse(ip), name, zone, rack, "");
     }
 
     int node() {
-        return (int) new RegisterNodeReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .node();
+        return (int) local.reply(new RegisterNodeReplyDecoder()).node();
     }
 
     ResultCode registerChunk(final String ip, final int port) {
@@ -74,17 +60,11 @@ class EngineFixture extends LoggedEngine {
 
     ResultCode registerChunk(
             final String ip, final int port, final Role role, final int sender, final long incarnation) {
-        return send(buffer -> {
-            final RegisterChunkEncoder encoder = registration.chunk(buffer, IpAddresses.parse(ip), port, "");
-            header(encoder.header(), role, sender, incarnation);
-            return encoder.encodedLength();
-        });
+        return local.registerChunk(sender(role, sender, incarnation), IpAddresses.parse(ip), port, "", 0, 0);
     }
 
     int chunk() {
-        return (int) new RegisterChunkReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .chunk();
+        return (int) local.reply(new RegisterChunkReplyDecoder()).chunk();
     }
 
     /** A node of its own in a rack of its own, with one healthy chunk. */
@@ -99,27 +79,17 @@ class EngineFixture extends LoggedEngine {
 
     ResultCode keepAlive(
             final int chunk, final long incarnation, final long fence, final long total, final long thinUsed) {
-        return send(buffer -> {
-            header(alive.wrap(buffer, chunk, fence).header(), Role.CHUNK, chunk, incarnation);
-            alive.tier(Tier.CAPACITY, total).thinUsedNormal(thinUsed);
-            return alive.encodedLength();
-        });
+        final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk, incarnation), fence);
+        alive.tier(Tier.CAPACITY, total).thinUsedNormal(thinUsed);
+        return local.submit(alive.encodedLength());
     }
 
     ResultCode connectEm(final int em, final long incarnation) {
-        return send(buffer -> {
-            final ConnectEmEncoder encoder = Blank.message(new ConnectEmEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.EXTENT_MANAGER, em, incarnation);
-            return encoder.encodedLength();
-        });
+        return local.connectEm(em(em, incarnation));
     }
 
     ResultCode removeEm(final int em) {
-        return send(buffer -> {
-            final RemoveEmEncoder encoder = Blank.message(new RemoveEmEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.OPERATOR, 0, 0);
-            return encoder.em(em).encodedLength();
-        });
+        return local.removeEm(operator(), em);
     }
 
     ResultCode reserve(
@@ -135,22 +105,17 @@ class EngineFixture extends LoggedEngine {
             final int replicas,
             final int extents,
             final boolean partial) {
-        return send(buffer -> {
-            header(allocation.wrap(buffer, version), Role.EXTENT_MANAGER, em, incarnation);
-            allocation
-                    .item(capacity(provision))
-                    .extents(extents)
-                    .replicas((short) replicas)
-                    .partial(partial ? BooleanType.TRUE : BooleanType.FALSE);
-            return allocation.encodedLength();
-        });
+        final ReserveForAllocationWriter allocation = local.allocation(em(em, incarnation), version);
+        allocation
+                .item(capacity(provision))
+                .extents(extents)
+                .replicas((short) replicas)
+                .partial(partial ? BooleanType.TRUE : BooleanType.FALSE);
+        return local.submit(allocation.encodedLength());
     }
 
     ReserveForAllocationReplyDecoder.ItemsDecoder grantedItem() {
-        return new ReserveForAllocationReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .items()
-                .next();
+        return local.reply(new ReserveForAllocationReplyDecoder()).items().next();
     }
 
     List<Integer> grantedChunks() {
@@ -161,13 +126,11 @@ class EngineFixture extends LoggedEngine {
 
     ResultCode free(
             final int em, final long version, final Provision provision, final long bytes, final int... chunks) {
-        return send(buffer -> {
-            header(free.wrap(buffer, false, version, capacity(provision), bytes), Role.EXTENT_MANAGER, em, 1);
-            for (final int chunk : chunks) {
-                free.chunk(chunk);
-            }
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(em(em, 1), false, version, capacity(provision), bytes);
+        for (final int chunk : chunks) {
+            free.chunk(chunk);
+        }
+        return local.submit(free.encodedLength());
     }
 
     record Row(int chunk, Provision provision, int segments, long bytes) {}
@@ -182,21 +145,15 @@ class EngineFixture extends LoggedEngine {
     }
 
     ResultCode reportBegin(final int em, final long version) {
-        return send(buffer -> {
-            final ReportSpaceBeginEncoder encoder = Blank.message(new ReportSpaceBeginEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.EXTENT_MANAGER, em, 1);
-            return encoder.version(version).encodedLength();
-        });
+        return local.reportBegin(em(em, 1), version);
     }
 
     ResultCode reportRows(final int em, final long version, final Row... rows) {
-        return send(buffer -> {
-            header(rowsOfSpace.wrap(buffer, false, version), Role.EXTENT_MANAGER, em, 1);
-            for (final Row row : rows) {
-                rowsOfSpace.row(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
-            }
-            return rowsOfSpace.encodedLength();
-        });
+        final SpaceRowsWriter rowsOfSpace = local.reportRows(em(em, 1), version);
+        for (final Row row : rows) {
+            rowsOfSpace.row(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
+        }
+        return local.submit(rowsOfSpace.encodedLength());
     }
 
     ResultCode reportEnd(final int em, final long version, final int rowCount, final long checksum) {
@@ -222,19 +179,17 @@ class EngineFixture extends LoggedEngine {
     record Change(int chunk, Provision provision, int segments, long bytes, int rxSegments, long rxBytes) {}
 
     ResultCode delta(final int em, final long version, final Change... changes) {
-        return send(buffer -> {
-            header(rowsOfSpace.wrap(buffer, true, version), Role.EXTENT_MANAGER, em, 1);
-            for (final Change change : changes) {
-                rowsOfSpace.row(
-                        change.chunk,
-                        capacity(change.provision),
-                        change.segments,
-                        change.bytes,
-                        change.rxSegments,
-                        change.rxBytes);
-            }
-            return rowsOfSpace.encodedLength();
-        });
+        final SpaceRowsWriter rowsOfSpace = local.delta(em(em, 1), version);
+        for (final Change change : changes) {
+            rowsOfSpace.row(
+                    change.chunk,
+                    capacity(change.provision),
+                    change.segments,
+                    change.bytes,
+                    change.rxSegments,
+                    change.rxBytes);
+        }
+        return local.submit(rowsOfSpace.encodedLength());
     }
 
     ResultCode reposition(
@@ -244,29 +199,22 @@ class EngineFixture extends LoggedEngine {
             final Provision provision,
             final int replace,
             final int... sources) {
-        return send(buffer -> {
-            header(reposition.wrap(buffer, version, kind), Role.EXTENT_MANAGER, em, 1);
-            reposition.item(capacity(provision), replace).replicas((short) 3).redundancyLeft((short) 1);
-            for (final int source : sources) {
-                reposition.source(source);
-            }
-            return reposition.encodedLength();
-        });
+        final ReserveForRepositionWriter reposition = local.reposition(em(em, 1), version, kind);
+        reposition.item(capacity(provision), replace).replicas((short) 3).redundancyLeft((short) 1);
+        for (final int source : sources) {
+            reposition.source(source);
+        }
+        return local.submit(reposition.encodedLength());
     }
 
     ReserveForRepositionReplyDecoder.ItemsDecoder repositioned() {
-        return new ReserveForRepositionReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .items()
-                .next();
+        return local.reply(new ReserveForRepositionReplyDecoder()).items().next();
     }
 
     ResultCode freeReposition(final int em, final long version, final long bytes, final int chunk) {
-        return send(buffer -> {
-            header(free.wrap(buffer, true, version, 0, bytes), Role.EXTENT_MANAGER, em, 1);
-            free.chunk(chunk);
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(em(em, 1), true, version, 0, bytes);
+        free.chunk(chunk);
+        return local.submit(free.encodedLength());
     }
 
     /** The class of segments that are not pinned, on the CAPACITY tier. */
@@ -283,11 +231,7 @@ class EngineFixture extends LoggedEngine {
     }
 
     ResultCode setConfig(final ConfigKey key, final long value) {
-        return send(buffer -> {
-            final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.OPERATOR, 0, 0);
-            return encoder.value(value).key(key).encodedLength();
-        });
+        return local.configure(operator(), key, value);
     }
 
     ResultCode onChunk(final int templateId, final int chunk) {
@@ -308,35 +252,17 @@ class EngineFixture extends LoggedEngine {
     }
 
     ResultCode maintenance(final int node, final boolean on) {
-        return send(buffer -> {
-            final MaintenanceEncoder encoder = Blank.message(new MaintenanceEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.OPERATOR, 0, 0);
-            return encoder.node(node)
-                    .until(0)
-                    .on(on ? BooleanType.TRUE : BooleanType.FALSE)
-                    .encodedLength();
-        });
+        return local.maintenance(operator(), node, on);
     }
 
     /** The space of one chunk's CAPACITY tier. */
     SpaceReplyDecoder.RowsDecoder space(final int chunk) {
-        query(buffer -> {
-            final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.OPERATOR, 0, 0);
-            return encoder.chunk(chunk).after(0).pageSize(0).encodedLength();
-        });
-        return new SpaceReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .rows()
-                .next();
+        local.submit(local.spaceQuery(operator(), chunk).encodedLength());
+        return local.reply(new SpaceReplyDecoder()).rows().next();
     }
 
     StatusReplyDecoder status() {
-        query(buffer -> {
-            final StatusQueryEncoder encoder = Blank.message(new StatusQueryEncoder(), buffer, headerEncoder);
-            header(encoder.header(), Role.OPERATOR, 0, 0);
-            return encoder.encodedLength();
-        });
-        return new StatusReplyDecoder().wrapAndApplyHeader(reply, 0, headerDecoder);
+        local.submit(local.begin(new StatusQueryEncoder(), operator()).encodedLength());
+        return local.reply(new StatusReplyDecoder());
     }
 }

@@ -62,7 +62,7 @@ class LicenceTest {
         final int first = fixture.healthyChunk(1, 100 * GIB);
         fixture.healthyChunk(2, 100 * GIB);
         fixture.connectEm(1, 1);
-        licence(0, 0, fixture.nowMs + 1_000);
+        licence(0, 0, fixture.local.nowMs() + 1_000);
         assertThat(fixture.reserve(1, 1, Provision.THICK, 1, 1)).isEqualTo(ResultCode.OK);
         fixture.tick(1_001);
 

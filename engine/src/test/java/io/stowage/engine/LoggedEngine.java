@@ -1,6 +1,8 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.*;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,26 +10,23 @@ import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An engine, a clock and a log. Every command leaves its reply in {@link #reply}. */
-class LoggedEngine implements AutoCloseable, ReplySink {
+/** A local engine that keeps its log, and takes frames of any shape. Every command leaves its reply in {@link #reply}. */
+class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
     static final long CLUSTER_HIGH = 0x1122334455667788L;
     static final long CLUSTER_LOW = 0x99AABBCCDDEEFF00L;
 
     record Entry(long position, long timestampMs, long sessionId, DirectBuffer frame) {}
 
     final Engine engine;
+    final LocalEngine local;
     final List<Entry> log = new ArrayList<>();
     final List<Integer> events = new ArrayList<>();
-    final UnsafeBuffer reply = new UnsafeBuffer(new byte[1 << 20]);
+    final DirectBuffer reply;
     final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
-    long clusterHigh = CLUSTER_HIGH;
-    long clusterLow = CLUSTER_LOW;
-    long nowMs = 1_000_000;
+
     long sessionId = 7;
-    int replies;
-    private final UnsafeBuffer request = new UnsafeBuffer(new byte[1 << 20]);
-    private long correlationId;
+    private int replies;
 
     /** By the newest rules. */
     LoggedEngine(final Limits limits) {
@@ -36,22 +35,29 @@ class LoggedEngine implements AutoCloseable, ReplySink {
 
     LoggedEngine(final Limits limits, final int level) {
         engine = new Engine(limits);
-        apply(
-                0,
-                buffer -> new ClusterStartEncoder()
-                        .wrapAndApplyHeader(buffer, 0, headerEncoder)
-                        .clusterHigh(CLUSTER_HIGH)
-                        .clusterLow(CLUSTER_LOW)
-                        .seed(42)
-                        .encodedLength());
+        local = new LocalEngine(engine, 1_000_000).observe(this).start(CLUSTER_HIGH, CLUSTER_LOW, 42);
+        reply = local.reply();
         if (level > RulesLevel.V0_1) {
             raiseLevel(level);
         }
     }
 
     @Override
+    public void onEntry(
+            final long position,
+            final long timestampMs,
+            final long session,
+            final DirectBuffer frame,
+            final int length) {
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+        copy.putBytes(0, frame, 0, length);
+        log.add(new Entry(position, timestampMs, session, copy));
+        engine.speculate(); // as a host does that has time; a replay never does
+    }
+
+    @Override
     public void onReply(final long session, final DirectBuffer buffer, final int offset, final int length) {
-        reply.putBytes(0, buffer, offset, length);
+
         replies++;
     }
 
@@ -62,17 +68,11 @@ class LoggedEngine implements AutoCloseable, ReplySink {
 
     /** Encodes a frame with its SBE header at offset 0, logs it and applies it. */
     void apply(final long session, final ToIntFunction<UnsafeBuffer> encoder) {
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(request);
-        final UnsafeBuffer frame = new UnsafeBuffer(new byte[length]);
-        frame.putBytes(0, request, 0, length);
-        applyFrame(session, frame);
+        local.apply(session, local.buffer(), MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(local.buffer()));
     }
 
     void applyFrame(final long session, final DirectBuffer frame) {
-        final long position = LogPosition.after(engine.position(), frame.capacity());
-        log.add(new Entry(position, nowMs, session, frame));
-        engine.speculate(); // as a host does that has time; a replay never does
-        engine.onEntry(position, nowMs, session, frame, 0, frame.capacity(), this);
+        local.apply(session, frame, frame.capacity());
     }
 
     /** Applies a log to another engine, entry by entry. */
@@ -101,8 +101,8 @@ class LoggedEngine implements AutoCloseable, ReplySink {
     }
 
     ResultCode query(final ToIntFunction<UnsafeBuffer> encoder) {
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(request);
-        engine.onQuery(sessionId, request, 0, length, this);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(local.buffer());
+        engine.onQuery(sessionId, local.buffer(), 0, length, local);
         return result();
     }
 
@@ -123,22 +123,23 @@ class LoggedEngine implements AutoCloseable, ReplySink {
     }
 
     void header(final CommandHeaderEncoder header, final Role role, final int sender, final long incarnation) {
-        header.clusterHigh(clusterHigh)
-                .clusterLow(clusterLow)
-                .correlationId(++correlationId)
-                .incarnation(incarnation)
-                .sender(sender)
-                .role(role);
+        local.address(header, sender(role, sender, incarnation));
+    }
+
+    Sender sender(final Role role, final int id, final long incarnation) {
+        return new Sender(role, id, incarnation, sessionId);
+    }
+
+    Sender operator() {
+        return sender(Role.OPERATOR, 0, 0);
+    }
+
+    Sender em(final int em, final long incarnation) {
+        return sender(Role.EXTENT_MANAGER, em, incarnation);
     }
 
     void tick(final long ms) {
-        nowMs += ms;
-        apply(
-                0,
-                buffer -> new TickEncoder()
-                        .wrapAndApplyHeader(buffer, 0, headerEncoder)
-                        .sequence(0)
-                        .encodedLength());
+        local.tick(ms);
     }
 
     void raiseLevel(final int level) {
@@ -152,12 +153,7 @@ class LoggedEngine implements AutoCloseable, ReplySink {
     }
 
     void sessionClosed(final long session) {
-        apply(
-                0,
-                buffer -> new SessionClosedEncoder()
-                        .wrapAndApplyHeader(buffer, 0, headerEncoder)
-                        .sessionId(session)
-                        .encodedLength());
+        local.closeSession(session);
     }
 
     @Override
@@ -165,7 +161,7 @@ class LoggedEngine implements AutoCloseable, ReplySink {
         try {
             engine.verify();
         } finally {
-            engine.close();
+            local.close();
         }
     }
 }

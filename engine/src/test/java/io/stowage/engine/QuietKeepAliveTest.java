@@ -91,7 +91,7 @@ class QuietKeepAliveTest {
     }
 
     private int answered(final DirectBuffer frame) {
-        return fixture.engine.answerQuietly(fixture.sessionId, frame, 0, frame.capacity(), fixture);
+        return fixture.engine.answerQuietly(fixture.sessionId, frame, 0, frame.capacity(), fixture.local);
     }
 
     private KeepAliveReplyDecoder keepAliveReply() {

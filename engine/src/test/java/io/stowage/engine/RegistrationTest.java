@@ -73,7 +73,7 @@ class RegistrationTest {
     @Test
     void shouldRefuseAnotherClusterAndChangeNothing() {
         final long hash = fixture.engine.stateHash();
-        fixture.clusterLow++;
+        fixture.local.cluster(EngineFixture.CLUSTER_HIGH, EngineFixture.CLUSTER_LOW + 1);
 
         assertThat(fixture.registerNode("10.0.0.1", "n1", "z1", "r1")).isEqualTo(ResultCode.WRONG_CLUSTER);
         assertThat(fixture.engine.stateHash()).isEqualTo(hash);

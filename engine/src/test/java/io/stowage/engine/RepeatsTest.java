@@ -99,7 +99,7 @@ class RepeatsTest {
 
             restarted.load(new org.agrona.concurrent.UnsafeBuffer(snapshot, 0, length[0]), 0, length[0]);
             restarted.onEntry(
-                    restarted.position() + 1_000, fixture.nowMs, 1, delta, 0, delta.capacity(), ReplySink.NONE);
+                    restarted.position() + 1_000, fixture.local.nowMs(), 1, delta, 0, delta.capacity(), ReplySink.NONE);
 
             assertThat(restarted.stateHash()).isEqualTo(fixture.engine.stateHash());
         }

@@ -79,7 +79,7 @@ class ReportTurnsTest {
         begin(HONEST);
         for (int row = 0; row < STAGED_ROWS; row++) {
             assertThat(send(HONEST, row, row + 1)).isEqualTo(ResultCode.OK);
-            fixture.nowMs += TURN_MS;
+            fixture.local.pass(TURN_MS);
         }
         assertThat(end(HONEST, STAGED_ROWS)).isEqualTo(ResultCode.OK);
     }
@@ -90,11 +90,11 @@ class ReportTurnsTest {
         begin(STUCK);
         assertThat(send(STUCK, 0, STAGED_ROWS)).isEqualTo(ResultCode.OK);
 
-        fixture.nowMs += TURN_MS;
+        fixture.local.pass(TURN_MS);
         assertThat(report(HONEST, count)).isEqualTo(ResultCode.BUSY);
         assertThat(fixture.reason()).isEqualTo(Reason.LIMIT_REACHED);
         assertThat(wire.reportReply().expected()).isEqualTo(STAGED_ROWS);
-        fixture.nowMs++;
+        fixture.local.pass(1);
         assertThat(report(HONEST, count)).isEqualTo(ResultCode.OK);
 
         assertThat(end(STUCK, STAGED_ROWS)).isEqualTo(ResultCode.BUSY);
@@ -162,7 +162,7 @@ class ReportTurnsTest {
         assertThat(report(HONEST, 2)).isEqualTo(ResultCode.BUSY);
         begin(HONEST + 1);
         final byte[] before = snapshot(fixture.engine);
-        fixture.nowMs += TURN_MS + 1;
+        fixture.local.pass(TURN_MS + 1);
         send(HONEST + 1, 0, STAGED_ROWS);
         assertThat(report(HONEST, STAGED_ROWS / 2)).isEqualTo(ResultCode.OK);
         try (Engine engine = new Engine(LIMITS)) {
@@ -199,7 +199,7 @@ class ReportTurnsTest {
         begin(STUCK);
         assertThat(send(STUCK, 0, STAGED_ROWS + 1)).isEqualTo(ResultCode.BUSY);
 
-        fixture.nowMs += 2 * TURN_MS;
+        fixture.local.pass(2 * TURN_MS);
         assertThat(report(HONEST, 1)).isEqualTo(ResultCode.BUSY);
         assertThat(fixture.reason()).isEqualTo(Reason.LIMIT_REACHED);
     }

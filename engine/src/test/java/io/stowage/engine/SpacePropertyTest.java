@@ -45,7 +45,7 @@ class SpacePropertyTest {
             int snapshotLength = 0;
             start(wire);
             for (int step = 0; step < STEPS; step++) {
-                fixture.nowMs += random.nextInt(3);
+                fixture.local.pass(random.nextInt(3));
                 step(wire, random);
                 compare(wire, "seed " + seed + ", step " + step);
                 if (step == STEPS / 2) {
@@ -94,7 +94,7 @@ class SpacePropertyTest {
     }
 
     private void seen(final SpaceWire wire, final int em) {
-        lastSeen[em] = wire.fixture.nowMs;
+        lastSeen[em] = wire.fixture.local.nowMs();
     }
 
     private void step(final SpaceWire wire, final SplittableRandom random) {

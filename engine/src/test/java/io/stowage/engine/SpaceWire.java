@@ -3,7 +3,6 @@ package io.stowage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.*;
-import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReportChecksum;
@@ -13,26 +12,22 @@ import io.stowage.codecs.wire.SegmentRowsWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.SpaceTwin.Amount;
 import io.stowage.engine.SpaceTwin.Place;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.agrona.MutableDirectBuffer;
 
 /** Commands about space in all classes, sent through a fixture; what its own words cannot say. */
 final class SpaceWire {
     final EngineFixture fixture;
-    private final MessageHeaderEncoder header;
-    private final KeepAliveWriter alive = new KeepAliveWriter();
-    private final ReserveForAllocationWriter allocation = new ReserveForAllocationWriter();
-    private final ReserveForRepositionWriter reposition = new ReserveForRepositionWriter();
-    private final FreeWriter free = new FreeWriter();
-    private final SpaceRowsWriter rowsOfSpace = new SpaceRowsWriter();
+    private final LocalEngine local;
 
     SpaceWire(final EngineFixture fixture) {
         this.fixture = fixture;
-        header = fixture.headerEncoder;
+        local = fixture.local;
     }
 
     /** An item of a reservation; fields as in the schema, raw where they may be wrong. */
@@ -60,34 +55,32 @@ final class SpaceWire {
     }
 
     ResultCode reserve(final int em, final long incarnation, final long version, final Item... items) {
-        return fixture.send(buffer -> {
-            fixture.header(allocation.wrap(buffer, version), Role.EXTENT_MANAGER, em, incarnation);
-            for (final Item item : items) {
-                allocation
-                        .item(item.spaceClass)
-                        .extents(item.extents)
-                        .segmentBytes(item.bytes)
-                        .prefer(item.prefer)
-                        .preferZone(item.preferZone)
-                        .pool(item.pool)
-                        .replicas((short) item.replicas)
-                        .ecData((short) item.data)
-                        .ecParity((short) item.parity)
-                        .purpose(item.purpose)
-                        .partial(item.partial ? BooleanType.TRUE : BooleanType.FALSE)
-                        .strictSpread(item.strict ? BooleanType.TRUE : BooleanType.FALSE);
-                damage(buffer, allocation.itemOffset(), item.badField);
-                Arrays.stream(item.exclude).forEach(allocation::exclude);
-                Arrays.stream(item.existing).forEach(allocation::existing);
-            }
-            return allocation.encodedLength();
-        });
+        final ReserveForAllocationWriter allocation = local.allocation(fixture.em(em, incarnation), version);
+        for (final Item item : items) {
+            allocation
+                    .item(item.spaceClass)
+                    .extents(item.extents)
+                    .segmentBytes(item.bytes)
+                    .prefer(item.prefer)
+                    .preferZone(item.preferZone)
+                    .pool(item.pool)
+                    .replicas((short) item.replicas)
+                    .ecData((short) item.data)
+                    .ecParity((short) item.parity)
+                    .purpose(item.purpose)
+                    .partial(item.partial ? BooleanType.TRUE : BooleanType.FALSE)
+                    .strictSpread(item.strict ? BooleanType.TRUE : BooleanType.FALSE);
+            damage(allocation.itemOffset(), item.badField);
+            Arrays.stream(item.exclude).forEach(allocation::exclude);
+            Arrays.stream(item.existing).forEach(allocation::existing);
+        }
+        return local.submit(allocation.encodedLength());
     }
 
     /** Overwrites one byte with what no setter takes, if the field's offset is not negative. */
-    private static void damage(final MutableDirectBuffer buffer, final int offset, final int badField) {
+    private void damage(final int offset, final int badField) {
         if (badField >= 0) {
-            buffer.putByte(offset + badField, (byte) 9);
+            local.buffer().putByte(offset + badField, (byte) 9);
         }
     }
 
@@ -114,24 +107,22 @@ final class SpaceWire {
 
     ResultCode reposition(
             final int em, final long incarnation, final long version, final RepositionKind kind, final Item... items) {
-        return fixture.send(buffer -> {
-            fixture.header(reposition.wrap(buffer, version, kind), Role.EXTENT_MANAGER, em, incarnation);
-            for (final Item item : items) {
-                reposition
-                        .item(item.spaceClass, item.replace)
-                        .segmentBytes(item.bytes)
-                        .prefer(item.prefer)
-                        .replicas((short) item.replicas)
-                        .ecData((short) item.data)
-                        .ecParity((short) item.parity)
-                        .redundancyLeft((short) 1)
-                        .preferZone(item.preferZone);
-                damage(buffer, reposition.itemOffset(), item.badField);
-                Arrays.stream(item.existing).forEach(reposition::source);
-                Arrays.stream(item.exclude).forEach(reposition::exclude);
-            }
-            return reposition.encodedLength();
-        });
+        final ReserveForRepositionWriter reposition = local.reposition(fixture.em(em, incarnation), version, kind);
+        for (final Item item : items) {
+            reposition
+                    .item(item.spaceClass, item.replace)
+                    .segmentBytes(item.bytes)
+                    .prefer(item.prefer)
+                    .replicas((short) item.replicas)
+                    .ecData((short) item.data)
+                    .ecParity((short) item.parity)
+                    .redundancyLeft((short) 1)
+                    .preferZone(item.preferZone);
+            damage(reposition.itemOffset(), item.badField);
+            Arrays.stream(item.existing).forEach(reposition::source);
+            Arrays.stream(item.exclude).forEach(reposition::exclude);
+        }
+        return local.submit(reposition.encodedLength());
     }
 
     /** Result of each item of the last reposition, with its destination and ranked sources. */
@@ -173,12 +164,10 @@ final class SpaceWire {
             final long bytes,
             final List<Integer> chunks,
             final int badField) {
-        return fixture.send(buffer -> {
-            fixture.header(free.wrap(buffer, false, version, spaceClass, bytes), Role.EXTENT_MANAGER, em, incarnation);
-            damage(buffer, MessageHeaderEncoder.ENCODED_LENGTH, badField);
-            chunks.forEach(free::chunk);
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(fixture.em(em, incarnation), false, version, spaceClass, bytes);
+        damage(MessageHeaderEncoder.ENCODED_LENGTH, badField);
+        chunks.forEach(free::chunk);
+        return local.submit(free.encodedLength());
     }
 
     ResultCode freeRx(
@@ -188,19 +177,13 @@ final class SpaceWire {
             final int spaceClass,
             final long bytes,
             final List<Integer> chunks) {
-        return fixture.send(buffer -> {
-            fixture.header(free.wrap(buffer, true, version, spaceClass, bytes), Role.EXTENT_MANAGER, em, incarnation);
-            chunks.forEach(free::chunk);
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(fixture.em(em, incarnation), true, version, spaceClass, bytes);
+        chunks.forEach(free::chunk);
+        return local.submit(free.encodedLength());
     }
 
     ResultCode begin(final int em, final long incarnation, final long version) {
-        return fixture.send(buffer -> {
-            final ReportSpaceBeginEncoder encoder = Blank.message(new ReportSpaceBeginEncoder(), buffer, header);
-            fixture.header(encoder.header(), Role.EXTENT_MANAGER, em, incarnation);
-            return encoder.version(version).encodedLength();
-        });
+        return local.reportBegin(fixture.em(em, incarnation), version);
     }
 
     private ResultCode sendRows(
@@ -210,22 +193,21 @@ final class SpaceWire {
             final long version,
             final List<Map.Entry<Place, Amount>> rows,
             final int badField) {
-        return fixture.send(buffer -> {
-            fixture.header(rowsOfSpace.wrap(buffer, isDelta, version), Role.EXTENT_MANAGER, em, incarnation);
-            rows.forEach(row -> {
-                final Place place = row.getKey();
-                final Amount amount = row.getValue();
-                rowsOfSpace.row(
-                        place.chunk(),
-                        place.spaceClass(),
-                        amount.segments(),
-                        amount.bytes(),
-                        amount.rxSegments(),
-                        amount.rxBytes());
-                damage(buffer, rowsOfSpace.rowOffset(), badField);
-            });
-            return rowsOfSpace.encodedLength();
+        final Sender sender = fixture.em(em, incarnation);
+        final SpaceRowsWriter rowsOfSpace = isDelta ? local.delta(sender, version) : local.reportRows(sender, version);
+        rows.forEach(row -> {
+            final Place place = row.getKey();
+            final Amount amount = row.getValue();
+            rowsOfSpace.row(
+                    place.chunk(),
+                    place.spaceClass(),
+                    amount.segments(),
+                    amount.bytes(),
+                    amount.rxSegments(),
+                    amount.rxBytes());
+            damage(rowsOfSpace.rowOffset(), badField);
         });
+        return local.submit(rowsOfSpace.encodedLength());
     }
 
     ResultCode rows(
@@ -238,14 +220,7 @@ final class SpaceWire {
     }
 
     ResultCode end(final int em, final long incarnation, final long version, final int rowCount, final long checksum) {
-        return fixture.send(buffer -> {
-            final ReportSpaceEndEncoder encoder = Blank.message(new ReportSpaceEndEncoder(), buffer, header);
-            fixture.header(encoder.header(), Role.EXTENT_MANAGER, em, incarnation);
-            return encoder.version(version)
-                    .checksum(checksum)
-                    .rowCount(rowCount)
-                    .encodedLength();
-        });
+        return local.reportEnd(fixture.em(em, incarnation), version, rowCount, checksum);
     }
 
     static long checksum(final List<Map.Entry<Place, Amount>> rows) {
@@ -301,40 +276,31 @@ final class SpaceWire {
             final long version,
             final List<Map.Entry<Place, Amount>> rows,
             final int badField) {
-        return fixture.send(buffer -> {
-            final SegmentRowsWriter writer = new SegmentRowsWriter();
-            fixture.header(writer.wrap(buffer, isRemoval, version), Role.EXTENT_MANAGER, em, incarnation);
-            for (final Map.Entry<Place, Amount> row : rows) {
-                writer.row(
-                        row.getKey().chunk(),
-                        row.getKey().spaceClass(),
-                        row.getValue().segments(),
-                        row.getValue().bytes());
-                if (badField >= 0) {
-                    buffer.putByte(writer.rowOffset() + badField, (byte) 9);
-                }
-            }
-            return writer.encodedLength();
-        });
+        final SegmentRowsWriter writer = local.segments(fixture.em(em, incarnation), isRemoval, version);
+        for (final Map.Entry<Place, Amount> row : rows) {
+            writer.row(
+                    row.getKey().chunk(),
+                    row.getKey().spaceClass(),
+                    row.getValue().segments(),
+                    row.getValue().bytes());
+            damage(writer.rowOffset(), badField);
+        }
+        return local.submit(writer.encodedLength());
     }
 
     /** A keepalive that names the tiers given, each with total, failed, used by NORMAL and used by PRIORITIZED. */
     ResultCode keepAlive(final int chunk, final long fence, final int running, final Map<Integer, long[]> tiers) {
-        return fixture.send(buffer -> {
-            final KeepAliveEncoder figures = alive.wrap(buffer, chunk, fence).runningRecovers(running);
-            fixture.header(figures.header(), Role.CHUNK, chunk, 1);
-            tiers.forEach((tier, bytes) -> alive.tier(Tier.get(tier.shortValue()), bytes[0])
-                    .failed(bytes[1])
-                    .thinUsedNormal(bytes[2])
-                    .thinUsedPrioritized(bytes[3]));
-            return alive.encodedLength();
-        });
+        final KeepAliveWriter alive = local.keepAlive(fixture.sender(Role.CHUNK, chunk, 1), fence);
+        alive.fields().runningRecovers(running);
+        tiers.forEach((tier, bytes) -> alive.tier(Tier.get(tier.shortValue()), bytes[0])
+                .failed(bytes[1])
+                .thinUsedNormal(bytes[2])
+                .thinUsedPrioritized(bytes[3]));
+        return local.submit(alive.encodedLength());
     }
 
     long fence() {
-        return new KeepAliveReplyDecoder()
-                .wrapAndApplyHeader(fixture.reply, 0, fixture.headerDecoder)
-                .fence();
+        return local.fence();
     }
 
     /** Refused with its reason and figures, and nothing changed. */

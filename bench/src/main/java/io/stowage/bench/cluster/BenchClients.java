@@ -58,8 +58,8 @@ final class BenchClients implements AutoCloseable {
     /** Registers and fills a fleet, and gives back the ids of its chunks. */
     int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
-            return Fleet.build(
-                    shape, frames(Role.OPERATOR, 0), new SessionCommander(operator, idle.create()), FILL_SHARE);
+            return new Fleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
+                    .build(shape, FILL_SHARE);
         }
     }
 

@@ -1,11 +1,12 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.Coding;
-import io.stowage.bench.engine.Sender;
-import io.stowage.bench.engine.Sessions;
-import io.stowage.codecs.ResultCode;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.bench.fleet.Sessions;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.util.SplittableRandom;
 
 /**
@@ -23,7 +24,7 @@ final class BusyChunk {
     private static final int FAILURES = 20;
     private static final int LATE_FENCES = 2_000;
 
-    private final Requests requests;
+    private final LocalEngine local;
     private final SplittableRandom random;
     private final Sender sender;
     private final long[] used = new long[4];
@@ -31,10 +32,10 @@ final class BusyChunk {
     private long olderFence = NO_FENCE;
     private long failedBytes;
 
-    BusyChunk(final Requests requests, final SplittableRandom random, final int id) {
-        this.requests = requests;
+    BusyChunk(final LocalEngine local, final SplittableRandom random, final int id) {
+        this.local = local;
         this.random = random;
-        sender = new Sender(Role.CHUNK, id, Sessions.ofChunk(id, 0));
+        sender = new Sender(Role.CHUNK, id, 0, Sessions.ofChunk(id, 0));
         restart();
     }
 
@@ -70,15 +71,15 @@ final class BusyChunk {
     }
 
     private void keepAlive(final long returned) {
-        requests.chunks.beginKeepAlive(sender, returned);
-        requests.chunks.tier(Tier.CAPACITY, CAPACITY_BYTES, failedBytes, used[0], used[1]);
-        requests.chunks.tier(Tier.PERFORMANCE, PERFORMANCE_BYTES, 0, used[2], used[3]);
-        final ResultCode result = requests.chunks.submitKeepAlive(sender);
-        if (result != ResultCode.OK) {
-            throw new IllegalStateException("a keepalive of chunk " + sender.id() + " was answered " + result);
-        }
+        final KeepAliveWriter alive = local.keepAlive(sender, returned);
+        alive.tier(Tier.CAPACITY, CAPACITY_BYTES)
+                .failed(failedBytes)
+                .thinUsedNormal(used[0])
+                .thinUsedPrioritized(used[1]);
+        alive.tier(Tier.PERFORMANCE, PERFORMANCE_BYTES).thinUsedNormal(used[2]).thinUsedPrioritized(used[3]);
+        local.require(local.submit(alive.encodedLength()));
         olderFence = fence;
-        fence = requests.chunks.fence();
+        fence = local.fence();
     }
 
     /** What it measured last. */

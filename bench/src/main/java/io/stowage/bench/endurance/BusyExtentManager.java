@@ -1,11 +1,14 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.Coding;
-import io.stowage.bench.engine.Deltas;
-import io.stowage.bench.engine.Sender;
-import io.stowage.bench.engine.Sessions;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.bench.fleet.Sessions;
+import io.stowage.codecs.ConnectEmReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.SegmentRowsWriter;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
@@ -19,9 +22,11 @@ final class BusyExtentManager {
     private static final int MOST_SEGMENTS = 3_000;
     private static final int MOST_GRANTED = 1_024;
 
-    private final Requests requests;
+    private final LocalEngine local;
     private final SplittableRandom random;
+    private final Sender operator;
     private final Sender sender;
+    private final ConnectEmReplyDecoder connectReply = new ConnectEmReplyDecoder();
     private final Segments table;
     private final Segments granted;
     private final OpenReport report;
@@ -32,16 +37,22 @@ final class BusyExtentManager {
     private boolean reported;
     private long version = 1;
 
-    BusyExtentManager(final Requests requests, final SplittableRandom random, final int id, final int[] chunkIds) {
-        this.requests = requests;
+    BusyExtentManager(
+            final LocalEngine local,
+            final Sender operator,
+            final SplittableRandom random,
+            final int id,
+            final int[] chunkIds) {
+        this.local = local;
+        this.operator = operator;
         this.random = random;
         this.chunkIds = chunkIds;
-        sender = new Sender(Role.EXTENT_MANAGER, id, 0);
+        sender = new Sender(Role.EXTENT_MANAGER, id, 0, 0);
         table = new Segments(chunkIds.length, MOST_SEGMENTS + 2 * MOST_GRANTED);
         granted = new Segments(chunkIds.length, MOST_GRANTED);
-        report = new OpenReport(requests.reports, chunkIds, table);
-        reserving = new Reserving(requests, random, sender, chunkIds, granted);
-        mischief = new Mischief(requests, random, sender, chunkIds);
+        report = new OpenReport(local, chunkIds, table);
+        reserving = new Reserving(local, random, sender, chunkIds, granted);
+        mischief = new Mischief(local, random, sender, chunkIds);
     }
 
     Segments table() {
@@ -54,7 +65,7 @@ final class BusyExtentManager {
         if (!connected) {
             start();
         } else if (roll < 2) {
-            requests.members.remove(requests.operator, sender.id());
+            local.removeEm(operator, sender.id());
             forget();
         } else if (roll < 10) {
             crash();
@@ -65,7 +76,7 @@ final class BusyExtentManager {
         } else if (isReportDue() || roll < 130) {
             beginReport();
         } else if (roll < 200) {
-            requests.members.heartbeat(sender);
+            local.heartbeat(sender);
         } else if (roll < 4_500) {
             reserve();
         } else if (roll < 7_500) {
@@ -82,11 +93,11 @@ final class BusyExtentManager {
     private void start() {
         final long closed = sender.sessionId();
         if (closed != 0) {
-            requests.host.closeSession(closed);
+            local.closeSession(closed);
         }
         sender.restart(Sessions.ofExtentManager(sender.id(), sender.incarnation() + 1));
-        connected = requests.members.connect(sender) == ResultCode.OK;
-        version = Math.max(version, requests.members.lastVersion()) + 1;
+        connected = local.connectEm(sender) == ResultCode.OK;
+        version = Math.max(version, local.reply(connectReply).lastVersion()) + 1;
     }
 
     /** Between the replies and the table: what was granted since the last report is in nobody's books any more. */
@@ -133,7 +144,7 @@ final class BusyExtentManager {
     /** Something of the table ends: only while the engine's rows are this table. */
     private void delta() {
         if (!reported || table.size() == 0) {
-            requests.members.heartbeat(sender);
+            local.heartbeat(sender);
             return;
         }
         final int i = random.nextInt(table.size());
@@ -143,20 +154,39 @@ final class BusyExtentManager {
         final Coding coding = Segments.coding(key);
         final long bytes = coding.segmentBytes();
         if (Segments.isRx(key)) {
-            require(requests.deltas.change(sender, version, chunk, spaceClass, 1, bytes, -1, -bytes));
+            change(chunk, spaceClass, 1, bytes, -1, -bytes);
             table.remove(i);
             table.add(Segments.key(Segments.chunkIndex(key), spaceClass, false, coding));
         } else if (!SpaceClass.isThin(spaceClass) && random.nextInt(4) == 0) {
-            require(requests.deltas.becameThin(sender, version, chunk, spaceClass, 1, bytes));
+            segment(false, chunk, spaceClass, bytes);
             table.remove(i);
-            table.add(Segments.key(Segments.chunkIndex(key), Deltas.thin(spaceClass), false, coding));
+            final int thin = SpaceClass.of(SpaceClass.tier(spaceClass), 1, SpaceClass.priority(spaceClass));
+            table.add(Segments.key(Segments.chunkIndex(key), thin, false, coding));
         } else if (random.nextBoolean()) {
-            require(requests.deltas.change(sender, version, chunk, spaceClass, -1, -bytes, 0, 0));
+            change(chunk, spaceClass, -1, -bytes, 0, 0);
             table.remove(i);
         } else {
-            require(requests.deltas.removed(sender, version, chunk, spaceClass, 1, bytes));
+            segment(true, chunk, spaceClass, bytes);
             table.remove(i);
         }
+    }
+
+    private void change(
+            final int chunk,
+            final int spaceClass,
+            final int segments,
+            final long bytes,
+            final int rx,
+            final long rxBytes) {
+        final SpaceRowsWriter rows = local.delta(sender, version);
+        rows.row(chunk, spaceClass, segments, bytes, rx, rxBytes);
+        local.require(local.submit(rows.encodedLength()));
+    }
+
+    private void segment(final boolean isRemoval, final int chunk, final int spaceClass, final long bytes) {
+        final SegmentRowsWriter rows = local.segments(sender, isRemoval, version);
+        rows.row(chunk, spaceClass, 1, bytes);
+        local.require(local.submit(rows.encodedLength()));
     }
 
     /** Reports once more, whole and undisturbed. */
@@ -168,12 +198,6 @@ final class BusyExtentManager {
         while (report.sendRows(sender)) {
             // until all rows are there
         }
-        require(report.end(sender, 0));
-    }
-
-    private static void require(final ResultCode result) {
-        if (result != ResultCode.OK) {
-            throw new IllegalStateException("a delta or report that fits was answered " + result);
-        }
+        local.require(report.end(sender, 0));
     }
 }

@@ -1,9 +1,8 @@
 package io.stowage.bench.endurance;
 
 import com.sun.management.ThreadMXBean;
-import io.stowage.bench.engine.EngineHost;
 import io.stowage.bench.output.Machine;
-import io.stowage.codecs.ResultCode;
+import io.stowage.engine.Engine;
 import io.stowage.engine.InvariantViolation;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -51,22 +50,22 @@ public final class EnduranceBenchmark {
     private EnduranceReport run() {
         final Machine machine = Machine.now();
         try (Load load = new Load(options)) {
-            final EngineHost host = load.host();
-            final long offHeapBytesStart = host.engine().memoryBytes();
-            final long first = host.engine().commands();
+            final Engine engine = load.engine();
+            final long offHeapBytesStart = engine.memoryBytes();
+            final long first = engine.commands();
             final long warmUp = Math.min(WARM_UP_MOST, options.commands() / 10);
             long told = System.nanoTime();
-            while (host.engine().commands() - first < options.commands()) {
-                final long done = host.engine().commands() - first;
+            while (engine.commands() - first < options.commands()) {
+                final long done = engine.commands() - first;
                 final boolean measured = done >= warmUp;
                 batch(load, first + Math.min(options.commands(), done < warmUp ? warmUp : done + BATCH), measured);
-                host.engine().visitTables((name, rows, highWater, capacity) -> peaks.merge(name, rows, Math::max));
+                engine.visitTables((name, rows, highWater, capacity) -> peaks.merge(name, rows, Math::max));
                 if (System.nanoTime() - told > PROGRESS_NS) {
                     told = System.nanoTime();
-                    tell(host.engine().commands() - first);
+                    tell(engine.commands() - first);
                 }
             }
-            final long commands = host.engine().commands() - first;
+            final long commands = engine.commands() - first;
             final boolean verifiedBefore = verify(load);
             final boolean healed = load.settlesToTheTruth();
             return report(load, commands, warmUp, offHeapBytesStart, verifiedBefore && verify(load), healed, machine);
@@ -74,7 +73,7 @@ public final class EnduranceBenchmark {
     }
 
     private void batch(final Load load, final long until, final boolean measured) {
-        final long before = load.host().engine().commands();
+        final long before = load.engine().commands();
         final long cpuBefore = threads.getCurrentThreadCpuTime();
         final long wallBefore = System.nanoTime();
         final long bytesBefore = threads.getCurrentThreadAllocatedBytes();
@@ -84,13 +83,13 @@ public final class EnduranceBenchmark {
             garbageBytes += bytes;
             cpuNs += threads.getCurrentThreadCpuTime() - cpuBefore;
             wallNs += System.nanoTime() - wallBefore;
-            measuredCommands += load.host().engine().commands() - before;
+            measuredCommands += load.engine().commands() - before;
         }
     }
 
     private boolean verify(final Load load) {
         try {
-            load.host().engine().verify();
+            load.engine().verify();
             return true;
         } catch (final InvariantViolation e) {
             progress.println("endurance: " + e.getMessage());
@@ -120,34 +119,28 @@ public final class EnduranceBenchmark {
             final boolean verified,
             final boolean healed,
             final Machine machine) {
-        final EngineHost host = load.host();
+        final Engine engine = load.engine();
         final List<EnduranceReport.TableFill> tables = new ArrayList<>();
-        host.engine()
-                .visitTables((name, rows, highWater, capacity) -> tables.add(
-                        new EnduranceReport.TableFill(name, rows, peaks.merge(name, rows, Math::max), capacity)));
-        final Map<String, Long> results = new TreeMap<>();
-        for (final ResultCode result : ResultCode.values()) {
-            if (host.answered(result) != 0) {
-                results.put(result.name(), host.answered(result));
-            }
-        }
+        engine.visitTables((name, rows, highWater, capacity) ->
+                tables.add(new EnduranceReport.TableFill(name, rows, peaks.merge(name, rows, Math::max), capacity)));
+
         return new EnduranceReport(
                 options,
                 commands,
-                host.queries(),
+                load.answers().queries(),
                 perCommand(cpuNs),
                 perCommand(wallNs),
                 offHeapBytesStart,
-                host.engine().memoryBytes(),
+                engine.memoryBytes(),
                 warmUp,
                 garbageBytes,
                 perCommand(garbageBytes),
-                results,
-                host.events(),
+                load.answers().results(),
+                load.answers().events(),
                 tables,
                 verified,
                 healed,
-                String.format(Locale.ROOT, "%016x", host.engine().stateHash()),
+                String.format(Locale.ROOT, "%016x", engine.stateHash()),
                 machine);
     }
 }

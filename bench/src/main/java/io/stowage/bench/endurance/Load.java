@@ -1,11 +1,14 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.EngineHost;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
-import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.Tier;
+import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
@@ -18,8 +21,9 @@ final class Load implements AutoCloseable {
     private static final int COMMANDS_PER_TICK = 1_000;
     private static final long TICK_MS = 10;
 
-    private final EngineHost host;
-    private final Requests requests;
+    private final AnswerCounts answers = new AnswerCounts();
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 0, 1);
+    private final LocalEngine local;
     private final SplittableRandom random;
     private final BusyChunk[] chunks;
     private final BusyExtentManager[] ems;
@@ -30,7 +34,7 @@ final class Load implements AutoCloseable {
         random = new SplittableRandom(options.seed());
         final FleetShape shape = new FleetShape(options.chunks());
         final int rows = options.ems() * options.chunks() * SpaceClass.COUNT;
-        host = new EngineHost(
+        local = Fleet.start(
                 new Limits(
                         options.chunks(),
                         shape.limits().domains(),
@@ -40,35 +44,40 @@ final class Load implements AutoCloseable {
                         rows,
                         rows,
                         rows),
-                options.seed());
-        requests = new Requests(host);
+                options.seed(),
+                answers);
+        final Fleet fleet = new Fleet(local);
         chunkIds = new int[options.chunks()];
         chunks = new BusyChunk[options.chunks()];
         for (int i = 0; i < chunks.length; i++) {
-            chunkIds[i] = requests.members.register(requests.operator, shape, i);
+            chunkIds[i] = fleet.register(shape, i, 0);
             if (chunkIds[i] != chunkIds[0] + i) {
                 throw new IllegalStateException("the ids of the chunks do not follow each other");
             }
-            chunks[i] = new BusyChunk(requests, random.split(), chunkIds[i]);
+            chunks[i] = new BusyChunk(local, random.split(), chunkIds[i]);
             chunks[i].settle();
         }
         ems = new BusyExtentManager[options.ems()];
         for (int i = 0; i < ems.length; i++) {
-            ems[i] = new BusyExtentManager(requests, random.split(), i + 1, chunkIds);
+            ems[i] = new BusyExtentManager(local, operator, random.split(), i + 1, chunkIds);
         }
     }
 
-    EngineHost host() {
-        return host;
+    Engine engine() {
+        return local.engine();
+    }
+
+    AnswerCounts answers() {
+        return answers;
     }
 
     /** Goes on until the engine has applied so many commands, or one or two more. */
     void run(final long until) {
-        long nextTick = host.engine().commands() / COMMANDS_PER_TICK + 1;
-        while (host.engine().commands() < until) {
-            if (host.engine().commands() >= nextTick * COMMANDS_PER_TICK) {
+        long nextTick = local.engine().commands() / COMMANDS_PER_TICK + 1;
+        while (local.engine().commands() < until) {
+            if (local.engine().commands() >= nextTick * COMMANDS_PER_TICK) {
                 nextTick++;
-                host.tick(TICK_MS);
+                local.tick(TICK_MS);
             }
             step();
         }
@@ -77,7 +86,7 @@ final class Load implements AutoCloseable {
     private void step() {
         final int roll = random.nextInt(ODDS);
         if (roll < VIEWS) {
-            view(chunkIds[random.nextInt(chunkIds.length)]);
+            local.space(operator, chunkIds[random.nextInt(chunkIds.length)]);
         } else if (roll < VIEWS + KEEP_ALIVES) {
             chunks[random.nextInt(chunks.length)].step();
         } else if (roll < VIEWS + KEEP_ALIVES + ISOLATIONS) {
@@ -90,17 +99,10 @@ final class Load implements AutoCloseable {
     private void isolate() {
         if (isolated == 0) {
             isolated = chunkIds[random.nextInt(chunkIds.length)];
-            requests.chunks.isolate(requests.operator, isolated, true);
+            local.isolate(operator, isolated, true);
         } else {
-            requests.chunks.isolate(requests.operator, isolated, false);
+            local.isolate(operator, isolated, false);
             isolated = 0;
-        }
-    }
-
-    private void view(final int chunk) {
-        final ResultCode result = requests.chunks.view(requests.operator, chunk);
-        if (result != ResultCode.OK) {
-            throw new IllegalStateException("a view of chunk " + chunk + " was answered " + result);
         }
     }
 
@@ -112,8 +114,7 @@ final class Load implements AutoCloseable {
         boolean isTrue = true;
         for (int i = 0; i < chunks.length; i++) {
             chunks[i].settle();
-            view(chunkIds[i]);
-            for (final SpaceReplyDecoder.RowsDecoder row = requests.chunks.rows(); row.hasNext(); ) {
+            for (final SpaceReplyDecoder.RowsDecoder row = local.space(operator, chunkIds[i]); row.hasNext(); ) {
                 isTrue &= isTrue(row.next(), i);
             }
         }
@@ -144,6 +145,6 @@ final class Load implements AutoCloseable {
 
     @Override
     public void close() {
-        host.close();
+        local.close();
     }
 }

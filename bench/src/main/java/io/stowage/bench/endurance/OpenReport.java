@@ -1,14 +1,15 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.Reports;
-import io.stowage.bench.engine.Sender;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 
 /** A full report of an extent manager's table on its way, fragment by fragment. The table must not change meanwhile. */
 final class OpenReport {
     private static final int ROWS_PER_FRAGMENT = 64;
 
-    private final Reports reports;
+    private final LocalEngine local;
     private final int[] chunkIds;
     private final Segments table;
     private final int[] rows = new int[ROWS_PER_FRAGMENT];
@@ -18,8 +19,8 @@ final class OpenReport {
     private int rowCount;
     private long checksum;
 
-    OpenReport(final Reports reports, final int[] chunkIds, final Segments table) {
-        this.reports = reports;
+    OpenReport(final LocalEngine local, final int[] chunkIds, final Segments table) {
+        this.local = local;
         this.chunkIds = chunkIds;
         this.table = table;
     }
@@ -37,7 +38,7 @@ final class OpenReport {
         next = 0;
         rowCount = 0;
         checksum = 0;
-        final ResultCode result = reports.begin(sender, version);
+        final ResultCode result = local.reportBegin(sender, version);
         open = result == ResultCode.OK;
         return result;
     }
@@ -54,10 +55,10 @@ final class OpenReport {
         if (found == 0) {
             return false;
         }
-        reports.fragment(sender, version);
+        final SpaceRowsWriter fragment = local.reportRows(sender, version);
         for (int i = 0; i < found; i++) {
             final int row = rows[i];
-            checksum += reports.row(
+            checksum += fragment.row(
                     chunkIds[Segments.chunkIndexOfRow(row)],
                     Segments.spaceClassOfRow(row),
                     table.segments(row, false),
@@ -66,13 +67,13 @@ final class OpenReport {
                     table.bytes(row, true));
         }
         rowCount += found;
-        open = reports.submitFragment(sender) == ResultCode.OK;
+        open = local.submit(fragment.encodedLength()) == ResultCode.OK;
         return open;
     }
 
     /** Ends the report, with a checksum that is wrong by so much. */
     ResultCode end(final Sender sender, final long error) {
         open = false;
-        return reports.end(sender, version, rowCount, checksum + error);
+        return local.reportEnd(sender, version, rowCount, checksum + error);
     }
 }

@@ -1,11 +1,17 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.Coding;
-import io.stowage.bench.engine.Sender;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
@@ -20,22 +26,21 @@ final class Reserving {
     private static final long TOO_LARGE_BYTES = 1L << 40;
     private static final int ODDS = 1_000;
 
-    private final Requests requests;
+    private final LocalEngine local;
     private final SplittableRandom random;
     private final Sender sender;
     private final int[] chunkIds;
     private final Segments granted;
     private final int[] classes = new int[MOST_ITEMS];
     private final Coding[] codings = new Coding[MOST_ITEMS];
-    private final int[] given = new int[MOST_GIVEN_BACK];
 
     Reserving(
-            final Requests requests,
+            final LocalEngine local,
             final SplittableRandom random,
             final Sender sender,
             final int[] chunkIds,
             final Segments granted) {
-        this.requests = requests;
+        this.local = local;
         this.random = random;
         this.sender = sender;
         this.chunkIds = chunkIds;
@@ -44,32 +49,36 @@ final class Reserving {
 
     void allocate(final long version) {
         final int items = random.nextInt(ODDS) < 850 ? 1 : 1 + random.nextInt(MOST_ITEMS);
-        requests.allocations.begin(sender, version);
+        final ReserveForAllocationWriter request = local.allocation(sender, version);
         for (int i = 0; i < items; i++) {
             classes[i] = random.nextInt(SpaceClass.COUNT);
             codings[i] = random.nextInt(ODDS) < 800 ? Coding.REPLICAS : Coding.of(1 + random.nextInt(3));
             final int roll = random.nextInt(ODDS);
-            requests.allocations.item(
-                    classes[i],
-                    codings[i],
-                    1 + random.nextInt(3),
-                    1 + random.nextInt(MOST_EXTENTS),
-                    roll < 3 ? TOO_LARGE_BYTES : 0,
-                    roll < 900 ? Purpose.NEW : Purpose.TEMPORARY,
-                    roll % 4 == 0 ? anyChunk() : 0,
-                    roll % 7 == 0 ? anyChunk() : 0,
-                    roll % 3 == 0);
+            final int replicas = 1 + random.nextInt(3);
+            request.item(classes[i])
+                    .replicas((short) (codings[i] == Coding.REPLICAS ? replicas : 0))
+                    .ecData((short) codings[i].data())
+                    .ecParity((short) codings[i].parity())
+                    .extents(1 + random.nextInt(MOST_EXTENTS))
+                    .segmentBytes(roll < 3 ? TOO_LARGE_BYTES : 0)
+                    .purpose(roll < 900 ? Purpose.NEW : Purpose.TEMPORARY)
+                    .prefer(roll % 4 == 0 ? anyChunk() : 0)
+                    .partial(roll % 3 == 0 ? BooleanType.TRUE : BooleanType.FALSE);
+            if (roll % 7 == 0) {
+                request.exclude(anyChunk());
+            }
         }
-        requests.allocations.submit(sender);
+        local.submit(request.encodedLength());
         final boolean replyIsLost = random.nextInt(ODDS) < 10;
-        if (!replyIsLost && requests.allocations.hasItems()) {
+        if (!replyIsLost && local.replyTemplateId() == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
             take();
         }
     }
 
     private void take() {
         int item = 0;
-        for (final ReserveForAllocationReplyDecoder.ItemsDecoder each = requests.allocations.reserved();
+        for (final ReserveForAllocationReplyDecoder.ItemsDecoder each =
+                        local.allocated().items();
                 each.hasNext();
                 item++) {
             each.next();
@@ -84,43 +93,45 @@ final class Reserving {
     void reposition(final long version) {
         final int spaceClass = random.nextInt(SpaceClass.COUNT);
         final Coding coding = random.nextInt(ODDS) < 800 ? Coding.REPLICAS : Coding.of(1 + random.nextInt(3));
-        final ResultCode result = requests.repositions.reserve(
-                sender,
-                version,
-                random.nextBoolean() ? RepositionKind.RECOVER : RepositionKind.MIGRATE,
-                spaceClass,
-                coding,
-                anyChunk(),
-                anyChunk(),
-                random.nextInt(ODDS) < 250 ? anyChunk() : 0);
+        final ReserveForRepositionWriter request = local.reposition(
+                sender, version, random.nextBoolean() ? RepositionKind.RECOVER : RepositionKind.MIGRATE);
+        final ReserveForRepositionEncoder.ItemsEncoder item = request.item(spaceClass, anyChunk());
+        request.source(anyChunk());
+        item.prefer(random.nextInt(ODDS) < 250 ? anyChunk() : 0)
+                .replicas((short) (coding == Coding.REPLICAS ? 3 : 0))
+                .ecData((short) coding.data())
+                .ecParity((short) coding.parity())
+                .redundancyLeft((short) 1);
+        final ResultCode result = local.submit(request.encodedLength());
         final boolean replyIsLost = random.nextInt(ODDS) < 10;
         if (result == ResultCode.OK && !replyIsLost) {
-            granted.add(Segments.key(requests.repositions.destination() - chunkIds[0], spaceClass, true, coding));
+            final int destination = (int) local.repositioned().items().next().destination();
+            granted.add(Segments.key(destination - chunkIds[0], spaceClass, true, coding));
         }
     }
 
     /** Gives a few segments of one kind back in one command. */
     void giveBack(final long version) {
         if (granted.size() == 0) {
-            requests.members.heartbeat(sender);
+            local.heartbeat(sender);
             return;
         }
         final int key = granted.remove(random.nextInt(granted.size()));
-        int count = 0;
-        given[count++] = chunkIds[Segments.chunkIndex(key)];
+        final FreeWriter free = local.free(
+                sender,
+                Segments.isRx(key),
+                version,
+                Segments.spaceClass(key),
+                Segments.coding(key).segmentBytes());
+        free.chunk(chunkIds[Segments.chunkIndex(key)]);
+        int count = 1;
         for (int i = granted.size() - 1, looked = 0; i >= 0 && looked < 16 && count < MOST_GIVEN_BACK; i--, looked++) {
             if (Segments.isAlike(granted.at(i), key)) {
-                given[count++] = chunkIds[Segments.chunkIndex(granted.remove(i))];
+                free.chunk(chunkIds[Segments.chunkIndex(granted.remove(i))]);
+                count++;
             }
         }
-        final long bytes = Segments.coding(key).segmentBytes();
-        final int spaceClass = Segments.spaceClass(key);
-        final ResultCode result = Segments.isRx(key)
-                ? requests.repositions.free(sender, version, spaceClass, bytes, given, count)
-                : requests.allocations.free(sender, version, spaceClass, bytes, given, count);
-        if (result != ResultCode.OK) {
-            throw new IllegalStateException("a reservation that was granted could not be given back: " + result);
-        }
+        local.require(local.submit(free.encodedLength()));
     }
 
     private int anyChunk() {

@@ -1,6 +1,6 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.engine.Coding;
+import io.stowage.bench.fleet.Coding;
 
 /**
  * A bag of segments, counted by key. Taking one out at random, adding one and counting a key are O(1); allocates nothing after

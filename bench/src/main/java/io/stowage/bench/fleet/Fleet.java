@@ -1,12 +1,21 @@
 package io.stowage.bench.fleet;
 
 import io.stowage.codecs.ConfigKey;
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.RegisterChunkReplyDecoder;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.SpaceClasses;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.local.Commander;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.RulesLevel;
 
-/** Makes a fleet by real commands. */
+/** Makes the cluster of a benchmark by real commands, as an operator who acts for the others. Any answer but OK is an error. */
 public final class Fleet {
     /** Extent manager whose requests are measured. */
     public static final int MEASURED_EM = 1;
@@ -14,58 +23,100 @@ public final class Fleet {
     /** Extent manager that holds what the cluster is filled with. */
     public static final int FILLING_EM = 2;
 
-    private static final int BUFFER_LENGTH = 64 << 10;
+    /** Thick segments of the CAPACITY tier, which benchmarks ask for. */
+    public static final int THICK = SpaceClasses.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+
+    /** When the clock of a benchmark's engine starts, ms since 1970. */
+    public static final long START_MS = 1_700_000_000_000L;
+
+    /** The session of the operator. */
+    public static final long SESSION_ID = 7;
+
+    private static final long CLUSTER_HIGH = 0x53_74_6F_77_61_67_65_31L;
+    private static final long CLUSTER_LOW = 0x65_6E_64_75_72_61_6E_63L;
+    private static final long SEED = 5707;
+    private static final int PORT = 10_000;
     private static final long FILL_SEGMENT_BYTES = 16L << 30;
     private static final int FILL_EXTENTS_PER_REQUEST = 100;
     private static final long LONG_SILENCE_MS = 3_600_000;
 
-    private final FleetShape shape;
-    private final Frames frames;
-    private final OkCommander commander;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final Commander commander;
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 1, SESSION_ID);
 
-    private Fleet(final FleetShape shape, final Frames frames, final Commander commander) {
-        this.shape = shape;
-        this.frames = frames;
-        this.commander = new OkCommander(commander);
+    /** Speaks to an engine in this process, or to a server. */
+    public Fleet(final Commander commander) {
+        this.commander = commander;
+    }
+
+    /** Starts an empty cluster in this process, by the newest rules. */
+    public static LocalEngine start(final Limits limits) {
+        return start(limits, SEED, new LocalEngine.Observer() {});
+    }
+
+    /** Starts an empty cluster whose observer sees every entry, from the first on. */
+    public static LocalEngine start(final Limits limits, final long seed, final LocalEngine.Observer observer) {
+        return new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS)
+                .observe(observer)
+                .start(CLUSTER_HIGH, CLUSTER_LOW, seed);
+    }
+
+    /** The operator, acting for an extent manager or chunk; 0: for itself. Valid until the next call. */
+    public Sender as(final int id) {
+        return operator.actFor(id);
     }
 
     /**
      * Registers nodes and chunks, keeps every chunk alive once, makes both extent managers known, and fills the chunks.
      *
-     * @param frames    of an operator, who may act for the others.
      * @param fillShare share of the capacity to reserve, 0 to 0.8.
      * @return chunk ids by index.
      */
-    public static int[] build(
-            final FleetShape shape, final Frames frames, final Commander commander, final double fillShare) {
-        return new Fleet(shape, frames, commander).build(fillShare);
-    }
-
-    private int[] build(final double fillShare) {
+    public int[] build(final FleetShape shape, final double fillShare) {
         // Chunks keep alive once, before the measurement: silence must not make them disappear during it.
-        send(frames.configure(buffer, ConfigKey.CHUNK_SESSION_TIMEOUT_MS, LONG_SILENCE_MS));
+        configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, LONG_SILENCE_MS);
         final int[] ids = new int[shape.chunks()];
-        final RegisterChunkReplyDecoder registered = new RegisterChunkReplyDecoder();
         for (int i = 0; i < ids.length; i++) {
-            send(frames.registerNode(buffer, shape, i));
-            final DirectBuffer reply = send(frames.registerChunk(buffer, shape, i));
-            ids[i] =
-                    (int) registered.wrapAndApplyHeader(reply, 0, messageHeader).chunk();
-            send(frames.keepAlive(buffer, ids[i], -1, shape.capacityBytes(i)));
+            ids[i] = register(shape, i, shape.capacityBytes(i));
+            keepAlive(ids[i], shape.capacityBytes(i));
         }
-        send(frames.connectEm(buffer, MEASURED_EM));
-        send(frames.connectEm(buffer, FILLING_EM));
+        commander.require(commander.connectEm(as(MEASURED_EM)));
+        commander.require(commander.connectEm(as(FILLING_EM)));
         final long extents = (long) (shape.totalBytes() * fillShare / (Grants.REPLICAS * (double) FILL_SEGMENT_BYTES));
         for (long done = 0; done < extents; done += FILL_EXTENTS_PER_REQUEST) {
             final int count = (int) Math.min(FILL_EXTENTS_PER_REQUEST, extents - done);
-            send(frames.reserve(buffer, FILLING_EM, count, FILL_SEGMENT_BYTES));
+            commander.require(
+                    commander.submit(Grants.ask(commander.allocation(as(FILLING_EM), 1), count, FILL_SEGMENT_BYTES)));
         }
         return ids;
     }
 
-    private DirectBuffer send(final int length) {
-        return commander.send(buffer, length);
+    /** Changes a setting of the cluster. */
+    public void configure(final ConfigKey key, final long value) {
+        commander.require(commander.configure(as(0), key, value));
+    }
+
+    /** Registers the chunk with an index of a shape on a node of its own, and returns its id. */
+    public int register(final FleetShape shape, final int index, final long rawCapacityBytes) {
+        registerNode("n" + index, shape.ip(index), shape.zone(index), shape.rack(index));
+        return registerChunk(shape.ip(index), 0, rawCapacityBytes);
+    }
+
+    /** Registers a node. */
+    public void registerNode(final String name, final String address, final String zone, final String rack) {
+        commander.require(commander.registerNode(as(0), IpAddresses.parse(address), name, zone, rack, ""));
+    }
+
+    /** Registers a node's chunk with an index from 0, in the default pool, and returns its id. */
+    public int registerChunk(final String address, final int index, final long rawCapacityBytes) {
+        commander.require(
+                commander.registerChunk(as(0), IpAddresses.parse(address), PORT + index, "", rawCapacityBytes, 0));
+        return commander.registeredChunk();
+    }
+
+    /** A chunk is alive, has no fence yet, and offers its capacity. */
+    public void keepAlive(final int chunk, final long capacityBytes) {
+        final KeepAliveWriter alive = commander.keepAlive(as(chunk), -1);
+        alive.tier(Tier.CAPACITY, capacityBytes);
+        commander.require(commander.submit(alive.encodedLength()));
     }
 }

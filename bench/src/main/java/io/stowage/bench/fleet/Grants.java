@@ -2,6 +2,8 @@ package io.stowage.bench.fleet;
 
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import org.agrona.BitUtil;
 
 /** What was granted and not given back, oldest first: a ring of chunk ids. Allocates nothing after its start. */
@@ -22,6 +24,20 @@ public final class Grants {
     public Grants(final int extents) {
         chunks = new int[BitUtil.findNextPositivePowerOfTwo(extents * REPLICAS)];
         mask = chunks.length - 1;
+    }
+
+    /** Ends a request with one item of thick extents, and returns its encoded length. */
+    public static int ask(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
+        request.item(Fleet.THICK).extents(extents).segmentBytes(segmentBytes).replicas((short) REPLICAS);
+        return request.encodedLength();
+    }
+
+    /** Ends a give-back with the oldest extents, which leave the ring, and returns its encoded length. */
+    public int giveBack(final FreeWriter free, final int extents) {
+        for (int i = 0; i < extents * REPLICAS; i++) {
+            free.chunk(takeSegment());
+        }
+        return free.encodedLength();
     }
 
     /** Takes the locations of a reply: false if anything was refused; what was granted is taken. */

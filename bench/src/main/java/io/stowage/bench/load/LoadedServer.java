@@ -3,7 +3,6 @@ package io.stowage.bench.load;
 import io.aeron.Aeron;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Commander;
 import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
@@ -86,8 +85,8 @@ final class LoadedServer implements AutoCloseable {
     /** Registers and fills the fleet over a session of an operator, and gives back the chunks' ids. The server must have its turn. */
     int[] build(final Aeron aeron, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
-            final Commander commander = new SessionCommander(operator, idle.create());
-            return Fleet.build(shape, frames(Role.OPERATOR, 0), commander, FILL_SHARE);
+            return new Fleet(new SessionCommander(operator, server.clusterId(), idle.create()))
+                    .build(shape, FILL_SHARE);
         }
     }
 

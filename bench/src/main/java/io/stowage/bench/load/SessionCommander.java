@@ -1,34 +1,33 @@
 package io.stowage.bench.load;
 
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Commander;
 import io.stowage.client.StowageClient;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.wire.Templates;
+import io.stowage.engine.local.Commander;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sends one command at a time over a session, and waits for its reply. Not measured. */
-public final class SessionCommander implements Commander {
-    private static final int MAX_REPLY_LENGTH = 64 << 10;
+public final class SessionCommander extends Commander {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final StowageClient session;
     private final IdleStrategy idle;
     private final FrameReader reader = new FrameReader();
-    private final UnsafeBuffer reply = new UnsafeBuffer(new byte[MAX_REPLY_LENGTH]);
     private boolean isAnswered;
 
     /** Over an open session. */
-    public SessionCommander(final StowageClient session, final IdleStrategy idle) {
+    public SessionCommander(final StowageClient session, final UUID clusterId, final IdleStrategy idle) {
+        cluster(clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits());
         this.session = session;
         this.idle = idle;
     }
 
     @Override
-    public DirectBuffer send(final DirectBuffer buffer, final int length) {
+    protected void exchange(final long ignoredSessionId, final DirectBuffer buffer, final int length) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         isAnswered = false;
         while (session.offer(buffer, 0, length) <= 0) {
@@ -37,7 +36,6 @@ public final class SessionCommander implements Commander {
         while (!isAnswered) {
             step(deadlineNs);
         }
-        return reply;
     }
 
     private void step(final long deadlineNs) {
@@ -53,7 +51,7 @@ public final class SessionCommander implements Commander {
 
     private boolean onFrame(final DirectBuffer frame, final int offset, final int length) {
         if (reader.wrap(frame, offset, length) && Templates.isReply(reader.templateId())) {
-            reply.putBytes(0, frame, offset, length);
+            keepReply(frame, offset, length);
             isAnswered = true;
         }
         return true;

@@ -1,18 +1,21 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.fleet.EngineRig;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.codecs.KeepAliveReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceReplyDecoder;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -32,17 +35,16 @@ import org.openjdk.jmh.annotations.TearDown;
 public class ChunkBenchmark implements ReplySink {
     private static final double FILL_SHARE = 0.5;
     private static final long SEED = 5707;
-    private static final int BUFFER_LENGTH = 4_096;
 
     /** Chunks of the fleet. */
     @Param({"100", "1000", "10000"})
     public int chunks;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final KeepAliveReplyDecoder alive = new KeepAliveReplyDecoder();
     private final SpaceReplyDecoder space = new SpaceReplyDecoder();
-    private @Nullable EngineRig rig;
+    private @Nullable LocalEngine local;
     private int[] ids = {};
     private int[] order = {};
     private long[] fences = {};
@@ -57,9 +59,8 @@ public class ChunkBenchmark implements ReplySink {
     @Setup(Level.Trial)
     public void build() {
         final FleetShape shape = new FleetShape(chunks);
-        final EngineRig built = new EngineRig(shape, FILL_SHARE);
-        rig = built;
-        ids = built.chunkIds();
+        local = Fleet.start(shape.limits());
+        ids = new Fleet(local).build(shape, FILL_SHARE);
         order = new int[chunks];
         fences = new long[chunks];
         capacities = new long[chunks];
@@ -76,15 +77,17 @@ public class ChunkBenchmark implements ReplySink {
     /** Gives the memory back. */
     @TearDown(Level.Trial)
     public void close() {
-        rig().close();
+        local().close();
     }
 
     /** The next chunk keeps alive and takes its new fence. */
     @Benchmark
     public long keepAlive() {
-        final EngineRig engine = rig();
+        final LocalEngine engine = local();
         final int index = next();
-        engine.apply(buffer, engine.frames().keepAlive(buffer, ids[index], fences[index], capacities[index]), this);
+        final KeepAliveWriter request = engine.keepAlive(operator.actFor(ids[index]), fences[index]);
+        request.tier(Tier.CAPACITY, capacities[index]);
+        engine.submit(request.encodedLength(), this);
         fences[index] = answer;
         return answer;
     }
@@ -92,8 +95,8 @@ public class ChunkBenchmark implements ReplySink {
     /** Somebody looks at the space of the next chunk: its free bytes. */
     @Benchmark
     public long spaceView() {
-        final EngineRig engine = rig();
-        engine.query(buffer, engine.frames().querySpace(buffer, ids[next()]), this);
+        final LocalEngine engine = local();
+        engine.submit(engine.spaceQuery(operator.actFor(0), ids[next()]).encodedLength(), this);
         return answer;
     }
 
@@ -125,7 +128,7 @@ public class ChunkBenchmark implements ReplySink {
         return order[turn];
     }
 
-    private EngineRig rig() {
-        return Objects.requireNonNull(rig);
+    private LocalEngine local() {
+        return Objects.requireNonNull(local);
     }
 }

@@ -1,9 +1,7 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.fleet.EngineRig;
 import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
-import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -11,8 +9,9 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The reserve path of an engine, half full: encodes a request, has it applied, and decodes the reply down to the chunk ids.
@@ -21,36 +20,37 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ReserveRig implements ReplySink, AutoCloseable {
     private static final double FILL_SHARE = 0.5;
     private static final long EXTENT_BYTES = 256L << 20;
-    private static final int BUFFER_LENGTH = 16 << 10;
 
-    private final EngineRig rig;
-    private final Frames frames;
+    private final LocalEngine local;
+    private final Sender em;
     private final Grants grants;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
     private final CommandReplyDecoder freed = new CommandReplyDecoder();
 
     /** Room for {@code maxExtents} that were granted and not yet given back. */
     ReserveRig(final int chunks, final int maxExtents) {
-        rig = new EngineRig(new FleetShape(chunks), FILL_SHARE);
-        frames = rig.frames();
+        final FleetShape shape = new FleetShape(chunks);
+        local = Fleet.start(shape.limits());
+        final Fleet fleet = new Fleet(local);
+        fleet.build(shape, FILL_SHARE);
+        em = fleet.as(Fleet.MEASURED_EM);
         grants = new Grants(maxExtents);
     }
 
     /** Reserves in one request; the locations are in the grants afterwards. */
     void reserve(final int extents) {
-        rig.apply(buffer, frames.reserve(buffer, Fleet.MEASURED_EM, extents, EXTENT_BYTES), this);
+        local.submit(Grants.ask(local.allocation(em, 1), extents, EXTENT_BYTES), this);
     }
 
     /** Gives the oldest extents back in one request. */
     void free(final int extents) {
-        rig.apply(buffer, frames.free(buffer, Fleet.MEASURED_EM, EXTENT_BYTES, grants, extents), this);
+        local.submit(grants.giveBack(local.free(em, false, 1, Fleet.THICK, EXTENT_BYTES), extents), this);
     }
 
     /** Recomputes every sum of the engine. */
     void verify() {
-        rig.verify();
+        local.engine().verify();
     }
 
     int outstanding() {
@@ -63,7 +63,7 @@ final class ReserveRig implements ReplySink, AutoCloseable {
         if (header.templateId() == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
             reserved.wrapAndApplyHeader(reply, offset, header);
             final ResultCode result = reserved.header().result();
-            if (reserved.header().correlationId() != frames.correlationId() || !grants.add(reserved)) {
+            if (reserved.header().correlationId() != local.correlationId() || !grants.add(reserved)) {
                 throw new IllegalStateException("a reservation was answered " + result);
             }
         } else {
@@ -80,6 +80,6 @@ final class ReserveRig implements ReplySink, AutoCloseable {
 
     @Override
     public void close() {
-        rig.close();
+        local.close();
     }
 }

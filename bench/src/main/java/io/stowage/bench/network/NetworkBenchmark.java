@@ -1,29 +1,19 @@
 package io.stowage.bench.network;
 
-import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.network.NetworkReport.Result;
-import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.ChunkStateChangedDecoder;
-import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.TickEncoder;
 import io.stowage.codecs.Tier;
-import io.stowage.codecs.wire.Blank;
-import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.codecs.wire.RegistrationWriter;
-import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.LogPosition;
-import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,14 +22,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Nodes that probe each other while something goes wrong that is known: the engine hears what they complain of, and judges. */
-public final class NetworkBenchmark implements ReplySink, AutoCloseable {
-    private static final long CLUSTER_HIGH = 0x53_74_6F_77_61_67_65_31L;
-    private static final long CLUSTER_LOW = 0x6E_65_74_77_6F_72_6B_31L;
+public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseable {
     private static final int CHUNKS_PER_NODE = 4;
-    private static final int FIRST_PORT = 10_201;
     private static final long CAPACITY = 1L << 46;
     private static final long TICK_MS = 1_000;
     private static final int TICKS = 10;
@@ -48,22 +34,16 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
     private static final long DAY_MS = 86_400_000L;
 
     private final int nodes;
-    private final Engine engine;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64 << 10]);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final RegistrationWriter registrations = new RegistrationWriter();
-    private final KeepAliveWriter alive = new KeepAliveWriter();
+    private final LocalEngine local;
     private final List<List<Integer>> peers = new ArrayList<>();
     private final Set<Integer> isolated = new HashSet<>();
     private final List<Long> judgingNs = new ArrayList<>();
     private final List<Long> otherNs = new ArrayList<>();
-    private List<Integer> named = List.of();
-    private long nowMs = 1_700_000_000_000L;
 
     private NetworkBenchmark(final int nodes) {
         this.nodes = nodes;
         final int chunks = nodes * CHUNKS_PER_NODE;
-        engine = new Engine(new Limits(nodes, nodes, 4, chunks, 4, chunks, chunks, chunks), RulesLevel.NEWEST);
+        local = Fleet.start(new Limits(nodes, nodes, 4, chunks, 4, chunks, chunks, chunks), 1, this);
         start();
     }
 
@@ -89,35 +69,25 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
     }
 
     private void start() {
-        apply(new ClusterStartEncoder()
-                .wrapAndApplyHeader(buffer, 0, header)
-                .clusterHigh(CLUSTER_HIGH)
-                .clusterLow(CLUSTER_LOW)
-                .seed(1)
-                .encodedLength());
-        final CommandIdentity operator = identity(Role.OPERATOR, 0);
-        final Frames frames = new Frames(operator);
-        applyFrame(frames.configure(buffer, ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000));
-        applyFrame(frames.configure(buffer, ConfigKey.RECOVER_DELAY_MS, 7 * DAY_MS));
+        final Fleet fleet = new Fleet(local);
+        fleet.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+        fleet.configure(ConfigKey.RECOVER_DELAY_MS, 7 * DAY_MS);
         for (int node = 0; node < nodes; node++) {
             final String address = "10." + (node >> 16) + '.' + (node >> 8 & 0xFF) + '.' + (node & 0xFF);
-            applyFrame(frames.registerNode(buffer, "n" + node, address, "z", "r" + node / NetworkCase.World.RACK));
+            fleet.registerNode("n" + node, address, "z", "r" + node / NetworkCase.World.RACK);
             for (int i = 0; i < CHUNKS_PER_NODE; i++) {
-                final RegisterChunkEncoder chunk =
-                        registrations.chunk(buffer, IpAddresses.parse(address), FIRST_PORT + i, "");
-                operator.writeTo(chunk.header(), operator.nextCorrelationId());
-                apply(chunk.encodedLength());
-                applyFrame(frames.keepAlive(buffer, chunk(node) + i, -1, CAPACITY));
+                fleet.keepAlive(fleet.registerChunk(address, i, 0), CAPACITY);
             }
         }
         // Only who has asked is named to others: it answers them.
         for (int round = 0; round < 2; round++) {
             peers.clear();
             for (int node = 0; node < nodes; node++) {
-                final FindPeersEncoder find = Blank.message(new FindPeersEncoder(), buffer, header);
-                final CommandIdentity sender = identity(Role.CHUNK, chunk(node));
-                sender.writeTo(find.header(), sender.nextCorrelationId());
-                apply(find.chunk(chunk(node)).encodedLength());
+                local.submit(local.begin(new FindPeersEncoder(), speaker(node))
+                        .chunk(chunk(node))
+                        .encodedLength());
+                final List<Integer> named = new ArrayList<>();
+                local.reply(new FindPeersReplyDecoder()).peers().forEach(peer -> named.add(node((int) peer.chunk())));
                 peers.add(named);
             }
         }
@@ -132,16 +102,8 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
         return (chunk - 1) / CHUNKS_PER_NODE;
     }
 
-    private static CommandIdentity identity(final Role role, final int sender) {
-        return new CommandIdentity(role, sender, 1).cluster(CLUSTER_HIGH, CLUSTER_LOW);
-    }
-
-    private void apply(final int bodyLength) {
-        applyFrame(MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
-    }
-
-    private void applyFrame(final int length) {
-        engine.onEntry(LogPosition.after(engine.position(), length), nowMs, 1, buffer, 0, length, this);
+    private static Sender speaker(final int node) {
+        return new Sender(Role.CHUNK, chunk(node), 1, Fleet.SESSION_ID);
     }
 
     private Result suffer(final NetworkCase what, final int periods) {
@@ -170,36 +132,17 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
     }
 
     private void complain(final int node, final List<Integer> poor) {
-        final CommandIdentity sender = identity(Role.CHUNK, chunk(node));
-        sender.writeTo(alive.wrap(buffer, chunk(node), -1).header(), sender.nextCorrelationId());
+        final KeepAliveWriter alive = local.keepAlive(speaker(node), -1);
         alive.tier(Tier.CAPACITY, CAPACITY);
         poor.forEach(peer -> alive.peer(chunk(peer)).lossPerMille(LOST_PER_MILLE));
-        apply(alive.encodedLength());
+        local.submit(alive.encodedLength());
     }
 
     private void tick() {
         for (int i = 0; i < TICKS; i++) {
-            nowMs += TICK_MS;
-            final int length = new TickEncoder()
-                    .wrapAndApplyHeader(buffer, 0, header)
-                    .sequence(1)
-                    .encodedLength();
             final long startNs = System.nanoTime();
-            apply(length);
-            (nowMs % (TICKS * TICK_MS) == 0 ? judgingNs : otherNs).add(System.nanoTime() - startNs);
-        }
-    }
-
-    @Override
-    public void onReply(final long sessionId, final DirectBuffer source, final int offset, final int length) {
-        final MessageHeaderDecoder of = new MessageHeaderDecoder().wrap(source, offset);
-        if (of.templateId() == FindPeersReplyDecoder.TEMPLATE_ID) {
-            final List<Integer> found = new ArrayList<>();
-            new FindPeersReplyDecoder()
-                    .wrapAndApplyHeader(source, offset, of)
-                    .peers()
-                    .forEach(peer -> found.add(node((int) peer.chunk())));
-            named = List.copyOf(found);
+            local.tick(TICK_MS);
+            (local.nowMs() % (TICKS * TICK_MS) == 0 ? judgingNs : otherNs).add(System.nanoTime() - startNs);
         }
     }
 
@@ -217,6 +160,6 @@ public final class NetworkBenchmark implements ReplySink, AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        local.close();
     }
 }

@@ -1,6 +1,6 @@
 package io.stowage.bench.recover;
 
-import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.space.ExtentLedger;
@@ -9,20 +9,11 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
-import io.stowage.client.space.SpaceClass;
-import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.ConfigKey;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.Priority;
-import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.Tier;
-import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.LogPosition;
-import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.local.LocalEngine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,20 +22,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Rebuilds a loss with Stowage's own engine, and the clients that extent managers use. A message takes no time. */
-final class StowageRun implements ReplySink, AutoCloseable {
-    private static final long CLUSTER_HIGH = 0x53_74_6F_77_61_67_65_31L;
-    private static final long CLUSTER_LOW = 0x72_65_63_6F_76_65_72_31L;
-    private static final long START_MS = 1_700_000_000_000L;
+final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     private static final long CAPACITY = 1L << 46;
     private static final int LOST_CHUNK = 1_000_000;
     private static final int MAX_FRAME = 64 << 10;
-    private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
 
     private final Scenario scenario;
     private final Loss loss;
     private final Copies copies;
-    private final Engine engine;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_FRAME]);
+    private final LocalEngine local;
     private final List<Manager> managers = new ArrayList<>();
     private final ArrayDeque<Manager> spokenTo = new ArrayDeque<>();
     private final int[] held;
@@ -60,9 +46,12 @@ final class StowageRun implements ReplySink, AutoCloseable {
         held = new int[scenario.chunks() + 1];
         final int chunks = scenario.chunks();
         final int rows = chunks * extentManagers;
-        engine = new Engine(
-                new Limits(chunks, chunks + 8, 4, chunks, extentManagers, rows, rows, 8 * rows), RulesLevel.NEWEST);
-        start(seed);
+        local = Fleet.start(
+                new Limits(chunks, chunks + 8, 4, chunks, extentManagers, rows, rows, 8 * rows),
+                seed,
+                new LocalEngine.Observer() {});
+        register();
+        local.observe(this);
         for (int i = 0; i < extentManagers; i++) {
             managers.add(new Manager(i + 1));
         }
@@ -74,35 +63,21 @@ final class StowageRun implements ReplySink, AutoCloseable {
         }
     }
 
-    private void start(final long seed) {
-        apply(
-                0,
-                new ClusterStartEncoder()
-                                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                                .clusterHigh(CLUSTER_HIGH)
-                                .clusterLow(CLUSTER_LOW)
-                                .seed(seed)
-                                .encodedLength()
-                        + MessageHeaderEncoder.ENCODED_LENGTH);
-        final Frames frames = new Frames(new CommandIdentity(Role.OPERATOR, 0, 1).cluster(CLUSTER_HIGH, CLUSTER_LOW));
-        apply(0, frames.configure(buffer, ConfigKey.REPOSITION_LIMIT_PER_CHUNK, scenario.slots()));
+    private void register() {
+        final Fleet fleet = new Fleet(local);
+        fleet.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, scenario.slots());
         for (int chunk = 0; chunk < scenario.chunks(); chunk++) {
             final String address = "10.0." + (chunk >> 8) + '.' + (chunk & 0xFF);
-            apply(0, frames.registerNode(buffer, "n" + chunk, address, "z", "r" + scenario.rack(chunk)));
-            apply(0, frames.registerChunk(buffer, address, CAPACITY));
+            fleet.registerNode("n" + chunk, address, "z", "r" + scenario.rack(chunk));
+            fleet.registerChunk(address, 0, CAPACITY);
             if (!scenario.isLost(chunk)) {
-                apply(0, frames.keepAlive(buffer, id(chunk), -1, CAPACITY));
+                fleet.keepAlive(id(chunk), CAPACITY);
             }
         }
     }
 
     private static int id(final int chunk) {
         return chunk + 1;
-    }
-
-    private void apply(final long session, final int length) {
-        final long nowMs = START_MS + (long) (copies.seconds() * 1_000);
-        engine.onEntry(LogPosition.after(engine.position(), length), nowMs, session, buffer, 0, length, this);
     }
 
     private Outcome rebuild() {
@@ -150,7 +125,7 @@ final class StowageRun implements ReplySink, AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        local.close();
     }
 
     /** An extent manager with its share of the extents. */
@@ -162,8 +137,8 @@ final class StowageRun implements ReplySink, AutoCloseable {
 
         Manager(final int id) {
             this.id = id;
-            final CommandIdentity identity =
-                    new CommandIdentity(Role.EXTENT_MANAGER, id, 1).cluster(CLUSTER_HIGH, CLUSTER_LOW);
+            final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, id, 1)
+                    .cluster(local.engine().clusterHigh(), local.engine().clusterLow());
             protocol = new ExtentProtocol(new ExtentSettings(), new ExtentLedger(64), identity, this);
         }
 
@@ -177,7 +152,7 @@ final class StowageRun implements ReplySink, AutoCloseable {
             for (int i = 0; i < sources.length; i++) {
                 sources[i] = id(sources[i]);
             }
-            final Reposition segment = Reposition.recover(THICK, LOST_CHUNK)
+            final Reposition segment = Reposition.recover(Fleet.THICK, LOST_CHUNK)
                     .redundancyLeft(extent.redundancyLeft(scenario))
                     .sources(sources)
                     .attach(extent);
@@ -230,8 +205,8 @@ final class StowageRun implements ReplySink, AutoCloseable {
 
         @Override
         public long offer(final DirectBuffer source, final int offset, final int length) {
-            buffer.putBytes(0, source, offset, length);
-            apply(id, length);
+            local.pass(Fleet.START_MS + (long) (copies.seconds() * 1_000) - local.nowMs());
+            local.apply(id, new UnsafeBuffer(source, offset, length), length);
             return 1;
         }
 

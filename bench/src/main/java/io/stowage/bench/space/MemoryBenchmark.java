@@ -29,8 +29,7 @@ public final class MemoryBenchmark {
         progress.println("bench: " + chunks + " chunks x " + SpaceFixture.EMS + " extent managers");
         try (SpaceFixture fixture = new SpaceFixture(chunks, Touch.ALL)) {
             final List<MemoryReport.TableRow> tables = new ArrayList<>();
-            fixture.host()
-                    .engine()
+            fixture.engine()
                     .visitTables((name, rows, highWater, capacity) ->
                             tables.add(new MemoryReport.TableRow(name, rows, capacity)));
             final long turns = Math.max(10, commands / COMMANDS_A_TURN);
@@ -45,12 +44,11 @@ public final class MemoryBenchmark {
                 heap.add(heapAfterCollection());
             }
             progress.println("bench: snapshots");
-            final SnapshotFigures snapshot =
-                    SnapshotFigures.measure(fixture.host().engine(), fixture.limits());
+            final SnapshotFigures snapshot = SnapshotFigures.measure(fixture.engine(), fixture.limits());
             return new MemoryReport(
                     chunks,
                     SpaceFixture.EMS,
-                    fixture.host().engine().memoryBytes(),
+                    fixture.engine().memoryBytes(),
                     tables,
                     heap,
                     turns / 10 * 10 * COMMANDS_A_TURN,

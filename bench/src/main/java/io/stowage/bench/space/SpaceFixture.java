@@ -1,24 +1,23 @@
 package io.stowage.bench.space;
 
-import io.stowage.bench.engine.Allocations;
-import io.stowage.bench.engine.Chunks;
-import io.stowage.bench.engine.Coding;
-import io.stowage.bench.engine.Deltas;
-import io.stowage.bench.engine.EngineHost;
-import io.stowage.bench.engine.Members;
-import io.stowage.bench.engine.Reports;
-import io.stowage.bench.engine.Repositions;
-import io.stowage.bench.engine.Sender;
-import io.stowage.bench.engine.Sessions;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.fleet.Sessions;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
-import io.stowage.codecs.ReserveForAllocationReplyDecoder;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.codecs.wire.SegmentRowsWriter;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.Random;
 
@@ -33,24 +32,18 @@ final class SpaceFixture implements AutoCloseable {
 
     private static final long BYTES = Coding.EXTENT_BYTES;
     private static final long TIER_BYTES = 4L << 40;
-    private static final long SEED = 5707;
     private static final int ROWS_PER_FRAGMENT = 512;
+    private static final long SEED = 5707;
     private static final int SEGMENTS = 2;
 
     private final Limits limits;
-    private final EngineHost host;
-    private final Allocations allocations;
-    private final Repositions repositions;
-    private final Reports reports;
-    private final Deltas deltas;
-    private final Chunks chunks;
-    private final Sender operator = new Sender(Role.OPERATOR, 0, 1);
+    private final LocalEngine local;
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 0, 1);
     private final Sender[] ems = new Sender[EMS + 1];
     private final long[] versions = new long[EMS + 1];
     private final Sender[] senders;
     private final long[] fences;
     private final int[] order;
-    private final int[] one = new int[1];
     private final int touched;
     private final boolean touchesTheSame;
     private int turn;
@@ -63,25 +56,18 @@ final class SpaceFixture implements AutoCloseable {
         final int rows = 2 * (EMS * chunkCount + Touch.SAME_CHUNKS) + 2;
         limits =
                 new Limits(chunkCount, shape.limits().domains(), 1, chunkCount, EMS + 1, rows, 2 * chunkCount, 1 << 16);
-        host = new EngineHost(limits, SEED);
-        allocations = new Allocations(host);
-        repositions = new Repositions(host);
-        reports = new Reports(host);
-        deltas = new Deltas(host);
-        chunks = new Chunks(host);
-        final Members members = new Members(host);
+        local = Fleet.start(limits);
+        final Fleet fleet = new Fleet(local);
         senders = new Sender[chunkCount];
         fences = new long[chunkCount];
         for (int i = 0; i < chunkCount; i++) {
-            senders[i] = new Sender(Role.CHUNK, members.register(operator, shape, i), 0);
-            senders[i].restart(Sessions.ofChunk(senders[i].id(), 1));
+            senders[i] = Sessions.chunk(fleet.register(shape, i, 0));
             fences[i] = -1;
             keepAlive(i);
         }
         for (int em = 0; em <= EMS; em++) {
-            ems[em] = new Sender(Role.EXTENT_MANAGER, em + 1, 0);
-            ems[em].restart(Sessions.ofExtentManager(em + 1, 1));
-            require(members.connect(ems[em]));
+            ems[em] = Sessions.extentManager(em + 1);
+            local.require(local.connectEm(ems[em]));
             report(em, em < EMS ? chunkCount : Touch.SAME_CHUNKS);
         }
         touchesTheSame = touch == Touch.SAME;
@@ -127,9 +113,7 @@ final class SpaceFixture implements AutoCloseable {
     }
 
     long view() {
-        require(chunks.view(operator, chunkId(next())));
-        final SpaceReplyDecoder.RowsDecoder rows = chunks.rows();
-        return rows.next().free();
+        return local.space(operator, chunkId(next())).next().free();
     }
 
     long keepAlive() {
@@ -138,60 +122,70 @@ final class SpaceFixture implements AutoCloseable {
 
     private long keepAlive(final int index) {
         final long used = (changes++ & 63) * Coding.THIN_BLOCK_BYTES;
-        chunks.beginKeepAlive(senders[index], fences[index]);
-        chunks.tier(Tier.CAPACITY, TIER_BYTES, 0, used, used);
-        chunks.tier(Tier.PERFORMANCE, TIER_BYTES, 0, used, used);
-        require(chunks.submitKeepAlive(senders[index]));
-        fences[index] = chunks.fence();
+        final KeepAliveWriter alive = local.keepAlive(senders[index], fences[index]);
+        alive.tier(Tier.CAPACITY, TIER_BYTES).thinUsedNormal(used).thinUsedPrioritized(used);
+        alive.tier(Tier.PERFORMANCE, TIER_BYTES).thinUsedNormal(used).thinUsedPrioritized(used);
+        submit(alive.encodedLength());
+        fences[index] = local.fence();
         return fences[index];
     }
 
     /** Reserves one segment on the pair's chunk, which is preferred: nothing is drawn. */
     void reserve(final int pair, final int spaceClass) {
         final int chunk = chunkId(pair);
-        allocations.begin(em(pair), version(pair));
-        allocations.item(spaceClass, Coding.REPLICAS, 1, 1, 0, Purpose.NEW, chunk, 0, false);
-        require(allocations.submit(em(pair)));
-        final ReserveForAllocationReplyDecoder.ItemsDecoder item =
-                allocations.reserved().next();
-        if (item.chunks().next().chunk() != chunk) {
+        final ReserveForAllocationWriter request = local.allocation(em(pair), version(pair));
+        request.item(spaceClass).extents(1).prefer(chunk).replicas((short) 1).purpose(Purpose.NEW);
+        submit(request.encodedLength());
+        if (local.allocated().items().next().chunks().next().chunk() != chunk) {
             throw new IllegalStateException("chunk " + chunk + " was preferred and not taken");
         }
     }
 
     void free(final int pair, final int spaceClass) {
-        one[0] = chunkId(pair);
-        require(allocations.free(em(pair), version(pair), spaceClass, BYTES, one, 1));
+        free(pair, false, spaceClass);
+    }
+
+    private void free(final int pair, final boolean isRx, final int spaceClass) {
+        final FreeWriter free = local.free(em(pair), isRx, version(pair), spaceClass, BYTES);
+        free.chunk(chunkId(pair));
+        submit(free.encodedLength());
     }
 
     /** Holds rx on the pair's chunk, which is preferred. */
     void reposition(final int pair) {
         final int other = senders[(pair / EMS + 1) % senders.length].id();
-        require(repositions.reserve(
-                em(pair), version(pair), RepositionKind.MIGRATE, THICK, Coding.REPLICAS, other, 0, chunkId(pair)));
-        if (repositions.destination() != chunkId(pair)) {
+        final ReserveForRepositionWriter request = local.reposition(em(pair), version(pair), RepositionKind.MIGRATE);
+        request.item(THICK, other).prefer(chunkId(pair)).replicas((short) 3).redundancyLeft((short) 1);
+        submit(request.encodedLength());
+        if (local.repositioned().items().next().destination() != chunkId(pair)) {
             throw new IllegalStateException("chunk " + chunkId(pair) + " was preferred and not taken");
         }
     }
 
     void freeRx(final int pair) {
-        one[0] = chunkId(pair);
-        require(repositions.free(em(pair), version(pair), THICK, BYTES, one, 1));
+        free(pair, true, THICK);
     }
 
     /** An rx of the report ends; in the next pass it runs again. */
     void delta() {
         final int pair = next();
         final int sign = (pass & 1) == 0 ? 1 : -1;
-        require(deltas.change(em(pair), version(pair), chunkId(pair), THICK, sign, sign * BYTES, -sign, -sign * BYTES));
+        final SpaceRowsWriter rows = local.delta(em(pair), version(pair));
+        rows.row(chunkId(pair), THICK, sign, sign * BYTES, -sign, -sign * BYTES);
+        submit(rows.encodedLength());
     }
 
     void becomeThin(final int pair) {
-        require(deltas.becameThin(em(pair), version(pair), chunkId(pair), THICK, 1, BYTES));
+        final SegmentRowsWriter rows = local.segments(em(pair), false, version(pair));
+        rows.row(chunkId(pair), THICK, 1, BYTES);
+        submit(rows.encodedLength());
     }
 
     void becomeThick(final int pair) {
-        require(deltas.move(em(pair), version(pair), chunkId(pair), THIN, THICK, 1, BYTES));
+        final SpaceRowsWriter rows = local.delta(em(pair), version(pair));
+        rows.row(chunkId(pair), THIN, -1, -BYTES, 0, 0);
+        rows.row(chunkId(pair), THICK, 1, BYTES, 0, 0);
+        submit(rows.encodedLength());
     }
 
     /** Rows of a {@link #report()}. */
@@ -216,33 +210,31 @@ final class SpaceFixture implements AutoCloseable {
     private void report(final int em, final int chunkCount) {
         final long version = ++versions[em];
         final int segments = SEGMENTS + (int) (version & 1);
-        require(reports.begin(ems[em], version));
+        local.require(local.reportBegin(ems[em], version));
         long checksum = 0;
         for (int first = 0; first < chunkCount; first += ROWS_PER_FRAGMENT / 2) {
             final int end = Math.min(chunkCount, first + ROWS_PER_FRAGMENT / 2);
-            reports.fragment(ems[em], version);
+            final SpaceRowsWriter rows = local.reportRows(ems[em], version);
             for (int i = first; i < end; i++) {
                 final int chunk = senders[i].id();
-                checksum += reports.row(chunk, THICK, segments, segments * BYTES, 1, BYTES);
-                checksum += reports.row(chunk, THIN, segments, segments * BYTES, 0, 0);
+                checksum += rows.row(chunk, THICK, segments, segments * BYTES, 1, BYTES);
+                checksum += rows.row(chunk, THIN, segments, segments * BYTES, 0, 0);
             }
-            require(reports.submitFragment(ems[em]));
+            submit(rows.encodedLength());
         }
-        require(reports.end(ems[em], version, 2 * chunkCount, checksum));
+        local.require(local.reportEnd(ems[em], version, 2 * chunkCount, checksum));
     }
 
-    EngineHost host() {
-        return host;
+    Engine engine() {
+        return local.engine();
     }
 
-    private static void require(final ResultCode result) {
-        if (result != ResultCode.OK) {
-            throw new IllegalStateException("a command of the benchmark was answered " + result);
-        }
+    private void submit(final int encodedLength) {
+        local.require(local.submit(encodedLength));
     }
 
     @Override
     public void close() {
-        host.close();
+        local.close();
     }
 }

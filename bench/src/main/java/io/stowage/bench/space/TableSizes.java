@@ -13,13 +13,12 @@ public record TableSizes(int chunks, long spaceRows, long offHeapBytes) {
     static TableSizes of(final int chunks) {
         try (SpaceFixture fixture = new SpaceFixture(chunks, Touch.SAME)) {
             final AtomicLong spaceRows = new AtomicLong();
-            fixture.host().engine().visitTables((name, rows, highWater, capacity) -> {
+            fixture.engine().visitTables((name, rows, highWater, capacity) -> {
                 if (name.equals("spaceRows")) {
                     spaceRows.set(rows);
                 }
             });
-            return new TableSizes(
-                    chunks, spaceRows.get(), fixture.host().engine().memoryBytes());
+            return new TableSizes(chunks, spaceRows.get(), fixture.engine().memoryBytes());
         }
     }
 }

@@ -11,23 +11,23 @@ class SpaceFixtureTest {
     @EnumSource(Touch.class)
     void shouldLeaveNothingReservedBehind(final Touch touch) {
         try (SpaceFixture fixture = new SpaceFixture(100, touch)) {
-            final long hash = fixture.host().engine().stateHash();
+            final long hash = fixture.engine().stateHash();
             for (int i = 0; i < 200; i++) {
                 final int pair = fixture.next();
                 fixture.reserve(pair, SpaceFixture.THICK);
                 fixture.reserve(pair, SpaceFixture.THIN);
                 fixture.reposition(pair);
-                assertThat(fixture.host().engine().stateHash()).isNotEqualTo(hash);
+                assertThat(fixture.engine().stateHash()).isNotEqualTo(hash);
                 fixture.free(pair, SpaceFixture.THICK);
                 fixture.free(pair, SpaceFixture.THIN);
                 fixture.freeRx(pair);
             }
-            fixture.host().engine().visitTables((name, rows, highWater, capacity) -> {
+            fixture.engine().visitTables((name, rows, highWater, capacity) -> {
                 if (name.equals("reservations")) {
                     assertThat(rows).isZero();
                 }
             });
-            fixture.host().engine().verify();
+            fixture.engine().verify();
         }
     }
 
@@ -46,7 +46,7 @@ class SpaceFixtureTest {
                 fixture.report();
                 assertThat(fixture.view()).isPositive();
             }
-            fixture.host().engine().verify();
+            fixture.engine().verify();
         }
     }
 }

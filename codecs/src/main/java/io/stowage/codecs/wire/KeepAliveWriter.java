@@ -34,6 +34,11 @@ public final class KeepAliveWriter {
                 .fence(fence);
     }
 
+    /** The fields that {@link #wrap} returned. */
+    public KeepAliveEncoder fields() {
+        return block;
+    }
+
     /** Adds a tier that the chunk offers: its other fields, all zero. */
     public TiersEncoder tier(final Tier tier, final long totalBytes) {
         final TiersEncoder next = requireNonNull(tiers).next();

@@ -22,13 +22,8 @@ final class ClusterReader {
     TwinCluster read() {
         final Map<Integer, TwinSpace[]> spaces = spaces();
         final SequencedMap<Integer, TwinChunk> chunks = new TreeMap<>();
-        wire.query(buffer -> {
-            final ChunksQueryEncoder encoder = new ChunksQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
-            wire.fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.after(0).pageSize(0).encodedLength();
-        });
-        for (final ChunksReplyDecoder.RowsDecoder row : new ChunksReplyDecoder()
-                .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
+        for (final ChunksReplyDecoder.RowsDecoder row : wire.query(
+                        new ChunksQueryEncoder(), query -> query.after(0).pageSize(0), new ChunksReplyDecoder())
                 .rows()) {
             final int id = (int) row.chunk();
             final TwinSpace[] space = spaces.getOrDefault(id, new TwinSpace[] {TwinSpace.NONE, TwinSpace.NONE});
@@ -48,28 +43,19 @@ final class ClusterReader {
     }
 
     TwinSettings settings() {
-        wire.query(buffer -> {
-            final ConfigQueryEncoder encoder = new ConfigQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
-            wire.fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.encodedLength();
-        });
         final Map<Integer, Long> values = new HashMap<>();
-        new ConfigReplyDecoder()
-                .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
+        wire.query(new ConfigQueryEncoder(), query -> {}, new ConfigReplyDecoder())
                 .rows()
                 .forEach(row -> values.put(row.keyRaw(), row.value()));
         return new TwinSettings(values);
     }
 
     private Map<Integer, TwinSpace[]> spaces() {
-        wire.query(buffer -> {
-            final SpaceQueryEncoder encoder = new SpaceQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
-            wire.fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.chunk(0).after(0).pageSize(0).encodedLength();
-        });
         final Map<Integer, TwinSpace[]> spaces = new HashMap<>();
-        for (final SpaceReplyDecoder.RowsDecoder row : new SpaceReplyDecoder()
-                .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
+        for (final SpaceReplyDecoder.RowsDecoder row : wire.query(
+                        new SpaceQueryEncoder(),
+                        query -> query.chunk(0).after(0).pageSize(0),
+                        new SpaceReplyDecoder())
                 .rows()) {
             final long prioritized = row.thickPrioritized()
                     + row.thickPendingPrioritized()
@@ -94,13 +80,8 @@ final class ClusterReader {
 
     private void readPlaces() {
         final Map<List<Object>, Integer> domains = new HashMap<>();
-        wire.query(buffer -> {
-            final TopologyQueryEncoder encoder = new TopologyQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
-            wire.fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.after(0).pageSize(0).encodedLength();
-        });
-        for (final TopologyReplyDecoder.RowsDecoder row : new TopologyReplyDecoder()
-                .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
+        for (final TopologyReplyDecoder.RowsDecoder row : wire.query(
+                        new TopologyQueryEncoder(), query -> query.after(0).pageSize(0), new TopologyReplyDecoder())
                 .rows()) {
             final int id = (int) row.domain();
             domains.put(List.of(row.level(), (int) row.parent(), row.name()), id);
@@ -108,13 +89,8 @@ final class ClusterReader {
                 zones.add(id);
             }
         }
-        wire.query(buffer -> {
-            final NodesQueryEncoder encoder = new NodesQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
-            wire.fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.after(0).pageSize(0).encodedLength();
-        });
-        for (final NodesReplyDecoder.RowsDecoder row : new NodesReplyDecoder()
-                .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
+        for (final NodesReplyDecoder.RowsDecoder row : wire.query(
+                        new NodesQueryEncoder(), query -> query.after(0).pageSize(0), new NodesReplyDecoder())
                 .rows()) {
             final int zone = domains.get(List.of(DomainLevel.ZONE, 0, row.zone()));
             final int rack = domains.get(List.of(DomainLevel.RACK, zone, row.rack()));

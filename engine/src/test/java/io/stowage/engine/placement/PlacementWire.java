@@ -1,19 +1,16 @@
 package io.stowage.engine.placement;
 
 import io.stowage.codecs.*;
-import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.codecs.wire.RegistrationWriter;
-import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.LogPosition;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import java.nio.ByteOrder;
@@ -22,12 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.Consumer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** An engine that is spoken to in commands; each leaves its reply in {@link #reply}. */
-final class PlacementWire implements AutoCloseable, ReplySink {
+/** An engine that is spoken to in commands; one that a test cannot do without fails unless it is taken. */
+final class PlacementWire implements AutoCloseable {
     /** Asks for space; the other one's reports fill chunks. */
     static final int EM = 1;
 
@@ -36,64 +33,29 @@ final class PlacementWire implements AutoCloseable, ReplySink {
     /** Enough for odd little clusters, and quickly taken. */
     static final Limits LITTLE = new Limits(128, 256, 4, 128, 2, 1 << 10, 1 << 9, 1 << 10);
 
-    final UnsafeBuffer reply = new UnsafeBuffer(new byte[1 << 19]);
-    final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
     final Engine engine;
 
     /** Segments of the widest extent that was granted, by pool and tier. */
     final Map<Integer, Integer> widths = new HashMap<>();
 
-    private final UnsafeBuffer request = new UnsafeBuffer(new byte[1 << 19]);
-    private final RegistrationWriter registration = new RegistrationWriter();
-    private final KeepAliveWriter alive = new KeepAliveWriter();
-    private final ReserveForAllocationWriter allocation = new ReserveForAllocationWriter();
-    private final ReserveForRepositionWriter reposition = new ReserveForRepositionWriter();
-    private final FreeWriter free = new FreeWriter();
-    private final SpaceRowsWriter rowsOfSpace = new SpaceRowsWriter();
     private final Map<Integer, List<Integer>> chunksByNode = new TreeMap<>();
-    private long nowMs = 1_000_000;
-    private long correlationId;
+
+    private final LocalEngine local;
+    private final Sender operator = sender(Role.OPERATOR, 0);
 
     PlacementWire(final Limits limits, final long seed) {
         engine = new Engine(limits);
-        apply(
-                0,
-                buffer -> new ClusterStartEncoder()
-                        .wrapAndApplyHeader(buffer, 0, header)
-                        .clusterHigh(1)
-                        .clusterLow(2)
-                        .seed(seed)
-                        .encodedLength());
-        connect(EM);
-        connect(FILLING_EM);
+        local = new LocalEngine(engine, 1_000_000).start(1, 2, seed);
+        local.require(local.connectEm(em(EM)));
+        local.require(local.connectEm(em(FILLING_EM)));
     }
 
-    @Override
-    public void onReply(final long session, final DirectBuffer buffer, final int offset, final int length) {
-        reply.putBytes(0, buffer, offset, length);
+    private static Sender sender(final Role role, final int id) {
+        return new Sender(role, id, 1, 7);
     }
 
-    @Override
-    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
-
-    private void apply(final long session, final ToIntFunction<UnsafeBuffer> encoder) {
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(request);
-        engine.onEntry(LogPosition.after(engine.position(), length), nowMs, session, request, 0, length, this);
-    }
-
-    private ResultCode send(final ToIntFunction<UnsafeBuffer> encoder) {
-        apply(7, encoder);
-        return replyHeader().result();
-    }
-
-    /** A command that the test cannot do without. */
-    private void must(final ToIntFunction<UnsafeBuffer> encoder) {
-        final ResultCode result = send(encoder);
-        if (result != ResultCode.OK) {
-            throw new AssertionError(
-                    "%s, reason %d".formatted(result, replyHeader().reasonRaw()));
-        }
+    private static Sender em(final int id) {
+        return sender(Role.EXTENT_MANAGER, id);
     }
 
     /** By the newest rules, which a new log has to be raised to. */
@@ -102,72 +64,36 @@ final class PlacementWire implements AutoCloseable, ReplySink {
     }
 
     PlacementWire at(final int level) {
-        apply(
-                0,
-                buffer -> new RaiseLevelEncoder()
-                        .wrapAndApplyHeader(buffer, 0, header)
-                        .release(RulesLevel.release(level))
-                        .level(level)
-                        .encodedLength());
+        local.raiseLevel(level);
         return this;
     }
 
-    void query(final ToIntFunction<UnsafeBuffer> encoder) {
-        engine.onQuery(7, request, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(request), this);
-    }
-
-    ReplyHeaderDecoder replyHeader() {
-        return new ReplyHeaderDecoder().wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH);
-    }
-
-    void fill(final CommandHeaderEncoder target, final Role role, final int sender) {
-        target.clusterHigh(1)
-                .clusterLow(2)
-                .correlationId(++correlationId)
-                .incarnation(1)
-                .sender(sender)
-                .role(role);
-    }
-
-    private void connect(final int em) {
-        must(buffer -> {
-            final ConnectEmEncoder encoder = Blank.message(new ConnectEmEncoder(), buffer, header);
-            fill(encoder.header(), Role.EXTENT_MANAGER, em);
-            return encoder.encodedLength();
-        });
+    /** Asks a query of fixed fields, as an operator. */
+    <E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> D query(
+            final E query, final Consumer<E> fields, final D reply) {
+        fields.accept(local.begin(query, operator));
+        local.submit(query.encodedLength());
+        return local.reply(reply);
     }
 
     void tick(final long ms) {
-        nowMs += ms;
-        apply(
-                0,
-                buffer -> new TickEncoder()
-                        .wrapAndApplyHeader(buffer, 0, header)
-                        .sequence(0)
-                        .encodedLength());
+        local.tick(ms);
     }
 
     /** By raw code, for the enum may not have the key yet. */
     ResultCode set(final int key, final long value) {
-        return send(buffer -> {
-            final SetConfigEncoder encoder = new SetConfigEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            encoder.value(value);
-            buffer.putShort(
-                    encoder.offset() + SetConfigEncoder.keyEncodingOffset(), (short) key, ByteOrder.LITTLE_ENDIAN);
-            return encoder.encodedLength();
-        });
+        final SetConfigEncoder encoder =
+                local.begin(new SetConfigEncoder(), operator).value(value);
+        local.buffer()
+                .putShort(
+                        encoder.offset() + SetConfigEncoder.keyEncodingOffset(), (short) key, ByteOrder.LITTLE_ENDIAN);
+        return local.submit(encoder.encodedLength());
     }
 
     int createPool(final String name) {
-        must(buffer -> {
-            final CreatePoolEncoder encoder = new CreatePoolEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.name(name).encodedLength();
-        });
-        return (int) new PoolReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .pool();
+        local.require(local.submit(
+                local.begin(new CreatePoolEncoder(), operator).name(name).encodedLength()));
+        return (int) local.reply(new PoolReplyDecoder()).pool();
     }
 
     private static IpAddresses.Words ip(final int number) {
@@ -175,25 +101,13 @@ final class PlacementWire implements AutoCloseable, ReplySink {
     }
 
     int registerNode(final int number, final String zone, final String rack, final String brick) {
-        must(buffer -> {
-            final RegisterNodeEncoder encoder = registration.node(buffer, ip(number), "n" + number, zone, rack, brick);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.encodedLength();
-        });
-        return (int) new RegisterNodeReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .node();
+        local.require(local.registerNode(operator, ip(number), "n" + number, zone, rack, brick));
+        return (int) local.reply(new RegisterNodeReplyDecoder()).node();
     }
 
     int registerChunk(final int node, final int port, final String pool) {
-        must(buffer -> {
-            final RegisterChunkEncoder encoder = registration.chunk(buffer, ip(node), port, pool);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.encodedLength();
-        });
-        final int chunk = (int) new RegisterChunkReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
-                .chunk();
+        local.require(local.registerChunk(operator, ip(node), port, pool, 0, 0));
+        final int chunk = local.registeredChunk();
         chunksByNode.computeIfAbsent(node, none -> new ArrayList<>()).add(chunk);
         return chunk;
     }
@@ -217,15 +131,11 @@ final class PlacementWire implements AutoCloseable, ReplySink {
             final Map<Integer, long[]> tiers,
             final boolean warning,
             final int recovers) {
-        must(buffer -> {
-            final KeepAliveEncoder figures = alive.wrap(buffer, chunk, fence)
-                    .runningRecovers(recovers)
-                    .warning(warning ? BooleanType.TRUE : BooleanType.FALSE);
-            fill(figures.header(), Role.CHUNK, chunk);
-            tiers.forEach((tier, bytes) ->
-                    alive.tier(Tier.get(tier.shortValue()), bytes[0]).thinUsedNormal(bytes[1]));
-            return alive.encodedLength();
-        });
+        final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk), fence);
+        alive.fields().runningRecovers(recovers).warning(warning ? BooleanType.TRUE : BooleanType.FALSE);
+        tiers.forEach((tier, bytes) ->
+                alive.tier(Tier.get(tier.shortValue()), bytes[0]).thinUsedNormal(bytes[1]));
+        local.require(local.submit(alive.encodedLength()));
         return engine.position();
     }
 
@@ -234,37 +144,19 @@ final class PlacementWire implements AutoCloseable, ReplySink {
     }
 
     void isolate(final int chunk, final boolean on) {
-        must(buffer -> {
-            final IsolateEncoder encoder = new IsolateEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.chunk(chunk)
-                    .on(on ? BooleanType.TRUE : BooleanType.FALSE)
-                    .encodedLength();
-        });
+        local.require(local.isolate(operator, chunk, on));
     }
 
     void maintain(final int node) {
-        must(buffer -> {
-            final MaintenanceEncoder encoder = new MaintenanceEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.node(node).until(0).on(BooleanType.TRUE).encodedLength();
-        });
+        local.require(local.maintenance(operator, node, true));
     }
 
     void remove(final int chunk) {
-        must(buffer -> {
-            final RemoveChunkEncoder encoder = new RemoveChunkEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.chunk(chunk).encodedLength();
-        });
+        local.require(local.removeChunk(operator, chunk));
     }
 
     void completeRemoval(final int chunk) {
-        must(buffer -> {
-            final CompleteRemovalEncoder encoder = new CompleteRemovalEncoder().wrapAndApplyHeader(buffer, 0, header);
-            fill(encoder.header(), Role.OPERATOR, 0);
-            return encoder.chunk(chunk).removeNode(BooleanType.FALSE).encodedLength();
-        });
+        local.require(local.completeRemoval(operator, chunk, false));
     }
 
     /** One segment of so many bytes, as a report tells it. */
@@ -272,48 +164,34 @@ final class PlacementWire implements AutoCloseable, ReplySink {
 
     /** The whole report of the extent manager that fills chunks. */
     void report(final List<Row> rows) {
-        must(buffer -> {
-            final ReportSpaceBeginEncoder encoder = Blank.message(new ReportSpaceBeginEncoder(), buffer, header);
-            fill(encoder.header(), Role.EXTENT_MANAGER, FILLING_EM);
-            return encoder.version(1).encodedLength();
-        });
-        must(buffer -> {
-            fill(rowsOfSpace.wrap(buffer, false, 1), Role.EXTENT_MANAGER, FILLING_EM);
-            rows.forEach(row -> rowsOfSpace.row(row.chunk, row.spaceClass, 1, row.bytes, 0, 0));
-            return rowsOfSpace.encodedLength();
-        });
-        must(buffer -> {
-            final ReportSpaceEndEncoder encoder = Blank.message(new ReportSpaceEndEncoder(), buffer, header);
-            fill(encoder.header(), Role.EXTENT_MANAGER, FILLING_EM);
-            return encoder.version(1)
-                    .checksum(rows.stream()
-                            .mapToLong(row -> ReportChecksum.ofRow(row.chunk, row.spaceClass, 1, row.bytes, 0, 0))
-                            .sum())
-                    .rowCount(rows.size())
-                    .encodedLength();
-        });
+        local.require(local.reportBegin(em(FILLING_EM), 1));
+        final SpaceRowsWriter fragment = local.reportRows(em(FILLING_EM), 1);
+        long checksum = 0;
+        for (final Row row : rows) {
+            checksum += fragment.row(row.chunk, row.spaceClass, 1, row.bytes, 0, 0);
+        }
+        local.require(local.submit(fragment.encodedLength()));
+        local.require(local.reportEnd(em(FILLING_EM), 1, rows.size(), checksum));
     }
 
     TwinOutcome reserve(final TwinRequest wanted) {
-        send(buffer -> {
-            fill(allocation.wrap(buffer, 1), Role.EXTENT_MANAGER, EM);
-            allocation
-                    .item(wanted.spaceClass())
-                    .extents(wanted.extents())
-                    .segmentBytes(wanted.bytes())
-                    .prefer(wanted.preferred())
-                    .preferZone(wanted.preferredZone())
-                    .pool(wanted.pool())
-                    .replicas((short) wanted.replicas())
-                    .ecData((short) wanted.data())
-                    .ecParity((short) wanted.parity())
-                    .purpose(wanted.purpose())
-                    .partial(wanted.partial() ? BooleanType.TRUE : BooleanType.FALSE)
-                    .strictSpread(wanted.strict() ? BooleanType.TRUE : BooleanType.FALSE);
-            wanted.excluded().forEach(allocation::exclude);
-            wanted.existing().forEach(allocation::existing);
-            return allocation.encodedLength();
-        });
+        final ReserveForAllocationWriter allocation = local.allocation(em(EM), 1);
+        allocation
+                .item(wanted.spaceClass())
+                .extents(wanted.extents())
+                .segmentBytes(wanted.bytes())
+                .prefer(wanted.preferred())
+                .preferZone(wanted.preferredZone())
+                .pool(wanted.pool())
+                .replicas((short) wanted.replicas())
+                .ecData((short) wanted.data())
+                .ecParity((short) wanted.parity())
+                .purpose(wanted.purpose())
+                .partial(wanted.partial() ? BooleanType.TRUE : BooleanType.FALSE)
+                .strictSpread(wanted.strict() ? BooleanType.TRUE : BooleanType.FALSE);
+        wanted.excluded().forEach(allocation::exclude);
+        wanted.existing().forEach(allocation::existing);
+        local.submit(allocation.encodedLength());
         final TwinOutcome outcome = outcome();
         if (outcome.extents() > 0 && !wanted.protects()) {
             widths.merge(wanted.poolAndTier(), wanted.segmentsInAll(), Math::max);
@@ -328,20 +206,17 @@ final class PlacementWire implements AutoCloseable, ReplySink {
 
     /** Asks for a place for the segment of an extent that a chunk has lost; 0: there is none. */
     int rebuild(final TwinRequest extent, final int lost, final List<Integer> chunks) {
-        send(buffer -> {
-            fill(reposition.wrap(buffer, 1, RepositionKind.RECOVER), Role.EXTENT_MANAGER, EM);
-            reposition
-                    .item(0, lost)
-                    .segmentBytes(extent.bytes())
-                    .replicas((short) extent.replicas())
-                    .ecData((short) extent.data())
-                    .ecParity((short) extent.parity())
-                    .redundancyLeft((short) 1);
-            chunks.stream().filter(chunk -> chunk != lost).forEach(reposition::source);
-            return reposition.encodedLength();
-        });
-        return (int) new ReserveForRepositionReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, headerDecoder)
+        final ReserveForRepositionWriter reposition = local.reposition(em(EM), 1, RepositionKind.RECOVER);
+        reposition
+                .item(0, lost)
+                .segmentBytes(extent.bytes())
+                .replicas((short) extent.replicas())
+                .ecData((short) extent.data())
+                .ecParity((short) extent.parity())
+                .redundancyLeft((short) 1);
+        chunks.stream().filter(chunk -> chunk != lost).forEach(reposition::source);
+        local.submit(reposition.encodedLength());
+        return (int) local.reply(new ReserveForRepositionReplyDecoder())
                 .items()
                 .next()
                 .destination();
@@ -349,16 +224,13 @@ final class PlacementWire implements AutoCloseable, ReplySink {
 
     /** Gives the places back that {@link #rebuild} was granted. */
     void forgetRebuilt(final TwinRequest extent, final List<Integer> destinations) {
-        must(buffer -> {
-            fill(free.wrap(buffer, true, 1, 0, extent.bytes()), Role.EXTENT_MANAGER, EM);
-            destinations.forEach(free::chunk);
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(em(EM), true, 1, 0, extent.bytes());
+        destinations.forEach(free::chunk);
+        local.require(local.submit(free.encodedLength()));
     }
 
     private TwinOutcome outcome() {
-        final ReserveForAllocationReplyDecoder decoder =
-                new ReserveForAllocationReplyDecoder().wrapAndApplyHeader(reply, 0, headerDecoder);
+        final ReserveForAllocationReplyDecoder decoder = local.reply(new ReserveForAllocationReplyDecoder());
         final ResultCode result = decoder.header().result();
         final int reason = decoder.header().reasonRaw();
         final long expected = decoder.expected();
@@ -387,11 +259,9 @@ final class PlacementWire implements AutoCloseable, ReplySink {
 
     /** Gives back what a request of new thick data on the capacity tier was granted. */
     void free(final TwinOutcome granted) {
-        must(buffer -> {
-            fill(free.wrap(buffer, false, 1, 0, granted.segmentBytes()), Role.EXTENT_MANAGER, EM);
-            granted.chunks().forEach(free::chunk);
-            return free.encodedLength();
-        });
+        final FreeWriter free = local.free(em(EM), false, 1, 0, granted.segmentBytes());
+        granted.chunks().forEach(free::chunk);
+        local.require(local.submit(free.encodedLength()));
     }
 
     @Override

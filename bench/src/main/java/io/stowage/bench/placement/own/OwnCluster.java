@@ -1,28 +1,25 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.bench.fleet.EngineRig;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
-import io.stowage.bench.fleet.Frames;
-import io.stowage.bench.fleet.OkCommander;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
-import io.stowage.codecs.BooleanType;
-import io.stowage.codecs.CompleteRemovalEncoder;
 import io.stowage.codecs.ConfigKey;
-import io.stowage.codecs.IsolateEncoder;
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.RegisterChunkReplyDecoder;
-import io.stowage.codecs.RemoveChunkEncoder;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
-import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.SnapshotSink;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.stream.IntStream;
 
 /**
  * An engine that holds a cluster, made and changed by commands only. One extent manager reserves, and a second one reports what
@@ -31,16 +28,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class OwnCluster implements AutoCloseable {
     private static final int WRITER = 1;
     private static final int FILLER = 2;
-    private static final int BUFFER_LENGTH = 256 << 10;
     private static final int DOMAINS_TO_SPARE = 16;
+    private static final int ROWS_PER_FRAGMENT = 512;
+    private static final int[] NONE = {};
 
     private final Limits limits;
-    private final EngineRig rig;
-    private final OkCommander commander;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private final AskFrames asks;
-    private final RebuildFrames rebuilds;
-    private final ReportFrames reports;
+    private final LocalEngine local;
+    private final Fleet fleet;
     private final int[] ids;
     private int count;
     private long version = 1;
@@ -51,26 +45,19 @@ final class OwnCluster implements AutoCloseable {
         final int room = cluster.size() + toSpare;
         final int domains = FleetShape.ZONES + cluster.racks().size() + DOMAINS_TO_SPARE;
         limits = new Limits(room, domains, 16, room, 16, 4 * room, 4 * room, 8 * room);
-        rig = new EngineRig(limits);
-        commander = new OkCommander(rig);
-        asks = new AskFrames(rig.identity());
-        rebuilds = new RebuildFrames(rig.identity());
-        reports = new ReportFrames(rig.identity(), buffer, commander);
+        local = Fleet.start(limits);
+        fleet = new Fleet(local);
         ids = new int[room];
         cluster.chunks().forEach(this::add);
-        send(rig.frames().connectEm(buffer, WRITER));
-        send(rig.frames().connectEm(buffer, FILLER));
+        local.require(local.connectEm(fleet.as(WRITER)));
+        local.require(local.connectEm(fleet.as(FILLER)));
     }
 
     /** Registers one more node with its chunk, which keeps alive once: the clock stands still, so that is enough. */
     void add(final ClusterChunk chunk) {
-        final Frames frames = rig.frames();
-        send(frames.registerNode(buffer, chunk.node(), chunk.address(), chunk.zone(), chunk.rack()));
-        final DirectBuffer reply = send(frames.registerChunk(buffer, chunk.address(), chunk.capacityBytes()));
-        ids[count] = (int) new RegisterChunkReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder())
-                .chunk();
-        send(frames.keepAlive(buffer, ids[count], -1, chunk.capacityBytes()));
+        fleet.registerNode(chunk.node(), chunk.address(), chunk.zone(), chunk.rack());
+        ids[count] = fleet.registerChunk(chunk.address(), 0, chunk.capacityBytes());
+        fleet.keepAlive(ids[count], chunk.capacityBytes());
         count++;
     }
 
@@ -81,7 +68,7 @@ final class OwnCluster implements AutoCloseable {
 
     /** Hands out the state. */
     void snapshot(final SnapshotSink sink) {
-        rig.snapshot(sink);
+        local.engine().snapshot(sink);
     }
 
     /** Id of a chunk by its index. */
@@ -100,90 +87,111 @@ final class OwnCluster implements AutoCloseable {
 
     /** Sets what lies on each chunk beside what is reserved. */
     void fill(final long[] bytes) {
-        final int[] chunks = new int[count];
-        System.arraycopy(ids, 0, chunks, 0, count);
-        reports.report(FILLER, ++fillVersion, chunks, bytes);
+        report(FILLER, ++fillVersion, bytes, count);
     }
 
     /** Drops all that was reserved: the extent manager reports that it has nothing. */
     void dropReserved() {
-        reports.report(WRITER, ++version, new int[0], new long[0]);
+        report(WRITER, ++version, new long[0], 0);
+    }
+
+    /** Reports thick bytes on the first chunks; those with none are left out. */
+    private void report(final int em, final long reportVersion, final long[] bytes, final int chunkCount) {
+        final Sender sender = fleet.as(em);
+        local.require(local.reportBegin(sender, reportVersion));
+        final int[] filled =
+                IntStream.range(0, chunkCount).filter(i -> bytes[i] > 0).toArray();
+        long checksum = 0;
+        for (int first = 0; first < filled.length; first += ROWS_PER_FRAGMENT) {
+            final SpaceRowsWriter rows = local.reportRows(sender, reportVersion);
+            for (int i = first; i < Math.min(filled.length, first + ROWS_PER_FRAGMENT); i++) {
+                final long used = bytes[filled[i]];
+                checksum += rows.row(ids[filled[i]], Fleet.THICK, Math.ceilDiv(used, Coding.EXTENT_BYTES), used, 0, 0);
+            }
+            local.require(local.submit(rows.encodedLength()));
+        }
+        local.require(local.reportEnd(sender, reportVersion, filled.length, checksum));
     }
 
     /** Changes a setting, unless this engine does not know it. */
     void configure(final String key, final long value) {
         for (final ConfigKey each : ConfigKey.values()) {
             if (each.name().equals(key)) {
-                send(rig.frames().configure(buffer, each, value));
+                fleet.configure(each, value);
             }
         }
     }
 
     /** Isolates a chunk, or takes it back. */
     void isolate(final int index, final boolean on) {
-        final IsolateEncoder encoder = Blank.message(new IsolateEncoder(), buffer, new MessageHeaderEncoder());
-        rig.identity().writeTo(encoder.header(), rig.identity().nextCorrelationId());
-        encoder.chunk(ids[index]).on(on ? BooleanType.TRUE : BooleanType.FALSE);
-        send(MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+        local.require(local.isolate(fleet.as(0), ids[index], on));
     }
 
     /** Starts to remove a chunk: it takes no new segments. */
     void startRemoval(final int index) {
-        final RemoveChunkEncoder encoder = Blank.message(new RemoveChunkEncoder(), buffer, new MessageHeaderEncoder());
-        rig.identity().writeTo(encoder.header(), rig.identity().nextCorrelationId());
-        send(MessageHeaderEncoder.ENCODED_LENGTH + encoder.chunk(ids[index]).encodedLength());
+        local.require(local.removeChunk(fleet.as(0), ids[index]));
     }
 
     /** Gives back what is reserved on a chunk that is being removed, and forgets it and its node. */
     void completeRemoval(final int index, final long segmentBytes, final int segments) {
         if (segments > 0) {
-            send(asks.free(buffer, WRITER, version, segmentBytes, ids[index], segments));
+            free(false, segmentBytes, Collections.nCopies(segments, ids[index]));
         }
-        final CompleteRemovalEncoder encoder =
-                Blank.message(new CompleteRemovalEncoder(), buffer, new MessageHeaderEncoder());
-        rig.identity().writeTo(encoder.header(), rig.identity().nextCorrelationId());
-        encoder.chunk(ids[index]).removeNode(BooleanType.TRUE);
-        send(MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
+        local.require(local.completeRemoval(fleet.as(0), ids[index], true));
     }
 
     /** Asks for new extents; whatever the answer, the sink gets it. */
     void reserve(final Ask ask, final ReplySink sink) {
-        rig.apply(buffer, asks.reserve(buffer, WRITER, version, ask), sink);
+        reserve(ask, NONE, 0, sink);
     }
 
     /** Asks for further segments beside some, which are given by the ids of their chunks. */
     void reserve(final Ask ask, final int[] existing, final int existingCount, final ReplySink sink) {
-        rig.apply(buffer, asks.reserve(buffer, WRITER, version, ask, existing, existingCount), sink);
+        final ReserveForAllocationWriter request = local.allocation(fleet.as(WRITER), version);
+        request.item(Fleet.THICK)
+                .extents(ask.extentsPerRequest())
+                .segmentBytes(ask.segmentBytes())
+                .replicas((short) ask.replicas())
+                .ecData((short) ask.data())
+                .ecParity((short) ask.parity());
+        for (int i = 0; i < existingCount; i++) {
+            request.existing(existing[i]);
+        }
+        local.submit(request.encodedLength(), sink);
     }
 
     /** Asks for a place for the segment that a chunk has lost, beside the others of its extent: id of a chunk; 0: there is none. */
     int rebuild(final Ask ask, final int lost, final int[] others) {
-        final List<Integer> sources =
-                Arrays.stream(others).map(this::id).boxed().toList();
-        final DirectBuffer reply = rig.send(buffer, rebuilds.reserve(buffer, WRITER, version, ask, ids[lost], sources));
-        return (int) new ReserveForRepositionReplyDecoder()
-                .wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder())
-                .items()
-                .next()
-                .destination();
+        final ReserveForRepositionWriter request = local.reposition(fleet.as(WRITER), version, RepositionKind.RECOVER);
+        request.item(Fleet.THICK, ids[lost])
+                .segmentBytes(ask.segmentBytes())
+                .replicas((short) ask.replicas())
+                .ecData((short) ask.data())
+                .ecParity((short) ask.parity())
+                .redundancyLeft((short) 1);
+        Arrays.stream(others).map(this::id).forEach(request::source);
+        local.submit(request.encodedLength());
+        return (int) local.repositioned().items().next().destination();
     }
 
     /** Gives back the places that rebuilds were granted, by the ids of their chunks. */
     void forgetRebuilt(final Ask ask, final List<Integer> destinations) {
-        send(rebuilds.free(buffer, WRITER, version, ask.segmentBytes(), destinations));
+        free(true, ask.segmentBytes(), destinations);
+    }
+
+    private void free(final boolean isRx, final long segmentBytes, final List<Integer> chunks) {
+        final FreeWriter free = local.free(fleet.as(WRITER), isRx, version, Fleet.THICK, segmentBytes);
+        chunks.forEach(free::chunk);
+        local.require(local.submit(free.encodedLength()));
     }
 
     /** Recomputes every sum of the engine. */
     void verify() {
-        rig.verify();
-    }
-
-    private DirectBuffer send(final int length) {
-        return commander.send(buffer, length);
+        local.engine().verify();
     }
 
     @Override
     public void close() {
-        rig.close();
+        local.close();
     }
 }

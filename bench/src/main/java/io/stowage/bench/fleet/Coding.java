@@ -1,4 +1,4 @@
-package io.stowage.bench.engine;
+package io.stowage.bench.fleet;
 
 /** How an extent of 256 MiB is kept: by replicas, or by an erasure code whose last shape does not divide it evenly. */
 public enum Coding {

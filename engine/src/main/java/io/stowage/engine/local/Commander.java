@@ -1,0 +1,374 @@
+package io.stowage.engine.local;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CancelRemovalEncoder;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.CompleteRemovalEncoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ConnectEmEncoder;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.IsolateEncoder;
+import io.stowage.codecs.KeepAliveReplyDecoder;
+import io.stowage.codecs.MaintenanceEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RegisterChunkEncoder;
+import io.stowage.codecs.RegisterChunkReplyDecoder;
+import io.stowage.codecs.RegisterNodeEncoder;
+import io.stowage.codecs.RemoveChunkEncoder;
+import io.stowage.codecs.RemoveEmEncoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ReportSpaceBeginEncoder;
+import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SetConfigEncoder;
+import io.stowage.codecs.SpaceQueryEncoder;
+import io.stowage.codecs.SpaceReplyDecoder;
+import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.RegistrationWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.codecs.wire.SegmentRowsWriter;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.command.Frame;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+/**
+ * Sends one command at a time to an engine and keeps its reply. A subclass says how a frame gets there.
+ *
+ * <p>A command of fixed fields is one method, which returns the result. A command with rows or many fields is begun, filled and submitted:
+ *
+ * <pre>{@code
+ * final ReserveForAllocationWriter request = commander.allocation(sender, version);
+ * request.item(spaceClass).extents(64).replicas((short) 3);
+ * commander.submit(request.encodedLength());
+ * }</pre>
+ *
+ * <p>Any other message goes the same way with {@link #begin}. Allocates nothing, except for names. Not thread-safe.
+ */
+public abstract class Commander {
+    /** Room for a command, and for a reply, bytes. */
+    protected static final int MAX_FRAME_LENGTH = 1 << 20;
+
+    private static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_FRAME_LENGTH]);
+    private final UnsafeBuffer reply = new UnsafeBuffer(new byte[MAX_FRAME_LENGTH]);
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final CommandHeaderEncoder commandHeader = new CommandHeaderEncoder();
+    private final MessageHeaderDecoder replyMessageHeader = new MessageHeaderDecoder().wrap(reply, 0);
+    private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder().wrap(reply, BODY_OFFSET);
+    private final RegistrationWriter registration = new RegistrationWriter();
+    private final KeepAliveWriter keepAlive = new KeepAliveWriter();
+    private final ReserveForAllocationWriter allocation = new ReserveForAllocationWriter();
+    private final ReserveForRepositionWriter reposition = new ReserveForRepositionWriter();
+    private final FreeWriter free = new FreeWriter();
+    private final SpaceRowsWriter spaceRows = new SpaceRowsWriter();
+    private final SegmentRowsWriter segmentRows = new SegmentRowsWriter();
+    private final ConnectEmEncoder connectEm = new ConnectEmEncoder();
+    private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
+    private final RemoveEmEncoder removeEm = new RemoveEmEncoder();
+    private final IsolateEncoder isolate = new IsolateEncoder();
+    private final ReportSpaceBeginEncoder reportBegin = new ReportSpaceBeginEncoder();
+    private final ReportSpaceEndEncoder reportEnd = new ReportSpaceEndEncoder();
+    private final SpaceQueryEncoder spaceQuery = new SpaceQueryEncoder();
+    private final KeepAliveReplyDecoder alive = new KeepAliveReplyDecoder();
+    private final ReserveForAllocationReplyDecoder allocated = new ReserveForAllocationReplyDecoder();
+    private final ReserveForRepositionReplyDecoder repositioned = new ReserveForRepositionReplyDecoder();
+    private final SpaceReplyDecoder space = new SpaceReplyDecoder();
+    private long clusterHigh;
+    private long clusterLow;
+    private long correlationId;
+    private long sessionId;
+
+    /** A commander that does not know its cluster yet. */
+    protected Commander() {}
+
+    /** Brings the frame at offset 0 to the engine, and passes its reply to {@link #keepReply} before it returns. */
+    protected abstract void exchange(long session, DirectBuffer frame, int length);
+
+    /** Copies a reply, which is the last one from now on. */
+    protected final void keepReply(final DirectBuffer source, final int offset, final int length) {
+        reply.putBytes(0, source, offset, length);
+    }
+
+    /** Sets the cluster that commands name. */
+    public final void cluster(final long high, final long low) {
+        clusterHigh = high;
+        clusterLow = low;
+    }
+
+    // ---- Any command
+
+    /** Holds the command that was begun last, at offset 0. */
+    public final UnsafeBuffer buffer() {
+        return buffer;
+    }
+
+    /** Begins a command or query with every field zero. */
+    public final <E extends MessageEncoderFlyweight> E begin(final E encoder, final Sender sender) {
+        blank(encoder);
+        address(commandHeader.wrap(buffer, BODY_OFFSET), sender);
+        return encoder;
+    }
+
+    /** Fills in the header of a command, under the next correlation id. */
+    public final void address(final CommandHeaderEncoder header, final Sender sender) {
+        sessionId = sender.sessionId();
+        header.clusterHigh(clusterHigh)
+                .clusterLow(clusterLow)
+                .correlationId(++correlationId)
+                .incarnation(sender.incarnation())
+                .sender(sender.id())
+                .role(sender.role());
+    }
+
+    /** Sends the command that was begun last; the length is without the SBE header, as encoders and writers give it. */
+    public final ResultCode submit(final int encodedLength) {
+        return send(sessionId, buffer, BODY_OFFSET + encodedLength);
+    }
+
+    /** Sends a whole frame that was written elsewhere. */
+    public final ResultCode send(final long session, final DirectBuffer frame, final int length) {
+        exchange(session, frame, length);
+        return replyHeader.result();
+    }
+
+    /** Fails unless the result, which is that of the last command, is OK. */
+    public final void require(final ResultCode result) {
+        if (result != ResultCode.OK) {
+            throw new IllegalStateException("command " + Frame.templateId(buffer, 0) + " was answered " + result + " / "
+                    + replyHeader.reason());
+        }
+    }
+
+    /** The correlation id of the command that was begun last. */
+    public final long correlationId() {
+        return correlationId;
+    }
+
+    final long sessionId() {
+        return sessionId;
+    }
+
+    final <E extends MessageEncoderFlyweight> E blank(final E encoder) {
+        return Blank.message(encoder, buffer, messageHeader);
+    }
+
+    // ---- The last reply; valid until the next command
+
+    /** The frame, at offset 0. */
+    public final DirectBuffer reply() {
+        return reply;
+    }
+
+    /** Which message it is. A command that is refused as a whole may get a plain {@code CommandReply}. */
+    public final int replyTemplateId() {
+        return replyMessageHeader.templateId();
+    }
+
+    /** Wraps a decoder around it, or fails if it is another message. */
+    public final <D extends MessageDecoderFlyweight> D reply(final D decoder) {
+        if (replyTemplateId() != decoder.sbeTemplateId()) {
+            throw new IllegalStateException("the reply is message " + replyTemplateId() + ", not "
+                    + decoder.sbeTemplateId() + ": " + replyHeader.result() + " / " + replyHeader.reason());
+        }
+        decoder.wrap(reply, BODY_OFFSET, replyMessageHeader.blockLength(), replyMessageHeader.version());
+        return decoder;
+    }
+
+    /** The id that a chunk was registered under; 0: it was refused. */
+    public final int registeredChunk() {
+        return replyTemplateId() == RegisterChunkReplyDecoder.TEMPLATE_ID
+                ? (int) reply(new RegisterChunkReplyDecoder()).chunk()
+                : 0;
+    }
+
+    /** The fence that a keepalive was given. */
+    public final long fence() {
+        return reply(alive).fence();
+    }
+
+    /** The answer to an {@link #allocation}. */
+    public final ReserveForAllocationReplyDecoder allocated() {
+        return reply(allocated);
+    }
+
+    /** The answer to a {@link #reposition}. */
+    public final ReserveForRepositionReplyDecoder repositioned() {
+        return reply(repositioned);
+    }
+
+    // ---- Operators
+
+    /** Changes a setting of the cluster. */
+    public final ResultCode configure(final Sender sender, final ConfigKey key, final long value) {
+        return submit(
+                begin(new SetConfigEncoder(), sender).value(value).key(key).encodedLength());
+    }
+
+    /** Registers a node; the brick may be empty. */
+    public final ResultCode registerNode(
+            final Sender sender,
+            final IpAddresses.Words ip,
+            final String name,
+            final String zone,
+            final String rack,
+            final String brick) {
+        final RegisterNodeEncoder node = registration.node(buffer, ip, name, zone, rack, brick);
+        address(node.header(), sender);
+        return submit(node.encodedLength());
+    }
+
+    /** Registers a chunk; an empty pool is the default one. Its id is {@link #registeredChunk()}. */
+    public final ResultCode registerChunk(
+            final Sender sender,
+            final IpAddresses.Words ip,
+            final int port,
+            final String pool,
+            final long rawCapacityBytes,
+            final long capabilities) {
+        final RegisterChunkEncoder chunk = registration.chunk(buffer, ip, port, pool);
+        address(chunk.header(), sender);
+        return submit(chunk.rawCapacityBytes(rawCapacityBytes)
+                .capabilities(capabilities)
+                .encodedLength());
+    }
+
+    /** Isolates a chunk, or lets it back. */
+    public final ResultCode isolate(final Sender sender, final int chunk, final boolean on) {
+        return submit(begin(isolate, sender).chunk(chunk).on(bool(on)).encodedLength());
+    }
+
+    /** Puts a node into maintenance without an end, or takes it out. */
+    public final ResultCode maintenance(final Sender sender, final int node, final boolean on) {
+        return submit(
+                begin(new MaintenanceEncoder(), sender).node(node).on(bool(on)).encodedLength());
+    }
+
+    /** Starts to remove a chunk. */
+    public final ResultCode removeChunk(final Sender sender, final int chunk) {
+        return submit(begin(new RemoveChunkEncoder(), sender).chunk(chunk).encodedLength());
+    }
+
+    /** Keeps a chunk that was being removed. */
+    public final ResultCode cancelRemoval(final Sender sender, final int chunk) {
+        return submit(begin(new CancelRemovalEncoder(), sender).chunk(chunk).encodedLength());
+    }
+
+    /** Forgets a chunk that was being removed. */
+    public final ResultCode completeRemoval(final Sender sender, final int chunk, final boolean withNode) {
+        return submit(begin(new CompleteRemovalEncoder(), sender)
+                .chunk(chunk)
+                .removeNode(bool(withNode))
+                .encodedLength());
+    }
+
+    /** Forgets an extent manager. */
+    public final ResultCode removeEm(final Sender sender, final int em) {
+        return submit(begin(removeEm, sender).em(em).encodedLength());
+    }
+
+    /** Begins a query for the space of a chunk. */
+    public final SpaceQueryEncoder spaceQuery(final Sender sender, final int chunk) {
+        return begin(spaceQuery, sender).chunk(chunk);
+    }
+
+    /** The space of a chunk, a row for each tier; fails if the query is refused. */
+    public final SpaceReplyDecoder.RowsDecoder space(final Sender sender, final int chunk) {
+        require(submit(spaceQuery(sender, chunk).encodedLength()));
+        return reply(space).rows();
+    }
+
+    // ---- Chunks
+
+    /** Begins a keepalive of the sender's chunk, with the newest fence that it had before it measured; -1: none. */
+    public final KeepAliveWriter keepAlive(final Sender sender, final long fence) {
+        address(keepAlive.wrap(buffer, sender.id(), fence).header(), sender);
+        return keepAlive;
+    }
+
+    // ---- Extent managers
+
+    /** Makes an extent manager known with its incarnation. */
+    public final ResultCode connectEm(final Sender sender) {
+        return submit(begin(connectEm, sender).encodedLength());
+    }
+
+    /** An extent manager is alive, and has nothing else to say. */
+    public final ResultCode heartbeat(final Sender sender) {
+        begin(heartbeat, sender).quotasCount(0);
+        heartbeat.unusableCount(0);
+        return submit(heartbeat.encodedLength());
+    }
+
+    /** Begins a reservation for new segments. */
+    public final ReserveForAllocationWriter allocation(final Sender sender, final long version) {
+        address(allocation.wrap(buffer, version), sender);
+        return allocation;
+    }
+
+    /** Begins a reservation for segments that are rebuilt or moved. */
+    public final ReserveForRepositionWriter reposition(
+            final Sender sender, final long version, final RepositionKind kind) {
+        address(reposition.wrap(buffer, version, kind), sender);
+        return reposition;
+    }
+
+    /** Begins to give back places of new segments, or (rx) destinations of repositions. */
+    public final FreeWriter free(
+            final Sender sender,
+            final boolean isRx,
+            final long version,
+            final int spaceClass,
+            final long segmentBytes) {
+        address(free.wrap(buffer, isRx, version, spaceClass, segmentBytes), sender);
+        return free;
+    }
+
+    /** Opens a full report. */
+    public final ResultCode reportBegin(final Sender sender, final long version) {
+        return submit(begin(reportBegin, sender).version(version).encodedLength());
+    }
+
+    /** Begins a fragment of the open report. */
+    public final SpaceRowsWriter reportRows(final Sender sender, final long version) {
+        address(spaceRows.wrap(buffer, false, version), sender);
+        return spaceRows;
+    }
+
+    /** Closes the open report; the checksum is the sum of what {@link SpaceRowsWriter#row} returned. */
+    public final ResultCode reportEnd(
+            final Sender sender, final long version, final int rowCount, final long checksum) {
+        return submit(begin(reportEnd, sender)
+                .version(version)
+                .checksum(checksum)
+                .rowCount(rowCount)
+                .encodedLength());
+    }
+
+    /** Begins changes of reported rows. */
+    public final SpaceRowsWriter delta(final Sender sender, final long version) {
+        address(spaceRows.wrap(buffer, true, version), sender);
+        return spaceRows;
+    }
+
+    /** Begins a list of segments that are gone (removal), or that became thin. */
+    public final SegmentRowsWriter segments(final Sender sender, final boolean isRemoval, final long version) {
+        address(segmentRows.wrap(buffer, isRemoval, version), sender);
+        return segmentRows;
+    }
+
+    private static BooleanType bool(final boolean value) {
+        return value ? BooleanType.TRUE : BooleanType.FALSE;
+    }
+}
