@@ -3,36 +3,33 @@ package io.stowage.bench;
 import io.stowage.bench.cluster.ClusterBenchmark;
 import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.ClusterReport;
-import io.stowage.bench.output.Json;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.journal.SyncLevel;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench cluster}: a cluster on loopback, against an echo on Aeron Cluster. */
 @Command(
         name = "cluster",
         description =
                 "Members on loopback against an echo on Aeron Cluster, in turns; then the time without service when leaders are killed, and while the members save their state.")
-final class ClusterCommand implements Callable<Integer> {
+final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
+    private static final int SECONDS = 40;
+    private static final int ROUNDS = 10;
+    private static final int WARM_UP_ROUNDS = 5;
+    private static final int CHUNKS = 1_000;
+    private static final int KILLS = 3;
+    private static final int SNAPSHOTS = 5;
+    private static final int SNAPSHOT_CHUNKS = 10_000;
     private static final int QUICK_SECONDS = 4;
     private static final int QUICK_ROUNDS = 2;
     private static final int QUICK_CHUNKS = 20;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(
             names = "--quick",
@@ -41,7 +38,7 @@ final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--members",
-            defaultValue = "" + ClusterOptions.MEMBERS_DEFAULT,
+            defaultValue = "3",
             description = "Members of each cluster, 3 or 5 (default: ${DEFAULT-VALUE}).")
     private int members;
 
@@ -58,7 +55,7 @@ final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--window",
-            defaultValue = "" + ClusterOptions.WINDOW_DEFAULT,
+            defaultValue = "256",
             description = "Commands in flight of the pipelined load (default: ${DEFAULT-VALUE}).")
     private int window;
 
@@ -101,31 +98,25 @@ final class ClusterCommand implements Callable<Integer> {
             description = "Folder for logs and journals, which are deleted in the end (default: a temporary one).")
     private @Nullable Path directory;
 
-    ClusterCommand() {}
-
     @Override
-    public Integer call() {
-        final ClusterReport report = ClusterBenchmark.run(options(), System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return 0;
+    ClusterReport measure(final PrintStream progress) {
+        return ClusterBenchmark.run(options(), progress);
     }
 
     private ClusterOptions options() {
         return new ClusterOptions(
                 members,
-                or(seconds, QUICK_SECONDS, ClusterOptions.SECONDS_DEFAULT),
-                or(rounds, QUICK_ROUNDS, ClusterOptions.ROUNDS_DEFAULT),
-                or(warmUpRounds, 0, ClusterOptions.WARM_UP_ROUNDS_DEFAULT),
+                or(seconds, QUICK_SECONDS, SECONDS),
+                or(rounds, QUICK_ROUNDS, ROUNDS),
+                or(warmUpRounds, 0, WARM_UP_ROUNDS),
                 window,
-                or(chunks, QUICK_CHUNKS, ClusterOptions.CHUNKS_DEFAULT),
+                or(chunks, QUICK_CHUNKS, CHUNKS),
                 syncLevel(),
                 !noJournal,
                 IdleStrategyKind.of(idle),
-                or(kills, 0, ClusterOptions.KILLS_DEFAULT),
-                or(snapshots, 0, ClusterOptions.SNAPSHOTS_DEFAULT),
-                quick ? QUICK_CHUNKS : ClusterOptions.SNAPSHOT_CHUNKS_DEFAULT,
+                or(kills, 0, KILLS),
+                or(snapshots, 0, SNAPSHOTS),
+                quick ? QUICK_CHUNKS : SNAPSHOT_CHUNKS,
                 memberOptions,
                 directory);
     }

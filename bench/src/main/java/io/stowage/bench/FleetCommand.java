@@ -3,15 +3,11 @@ package io.stowage.bench;
 import io.stowage.bench.daemons.FleetBenchmark;
 import io.stowage.bench.daemons.FleetOptions;
 import io.stowage.bench.daemons.FleetReport;
-import io.stowage.bench.output.Json;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench fleet}: what thousands of chunk daemons cost a server, with extent managers beside them. */
 @Command(
@@ -19,18 +15,12 @@ import picocli.CommandLine.Spec;
         description =
                 "Connects real chunk clients, which speak in datagrams, to a server at its defaults: what they cost it while they are quiet,"
                         + " and how soon all are served again after kill -9.")
-final class FleetCommand implements Callable<Integer> {
+final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_MANAGERS = 10;
 
     /** Longer than the pause between two keepalives. */
     private static final int QUICK_SECONDS = 3;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(
             names = "--quick",
@@ -62,18 +52,12 @@ final class FleetCommand implements Callable<Integer> {
             description = "Folder for the server's data, which is deleted in the end (default: a temporary one).")
     private @Nullable Path directory;
 
-    FleetCommand() {}
-
     @Override
-    public Integer call() {
-        final FleetReport report = FleetBenchmark.run(
+    FleetReport measure(final PrintStream progress) {
+        return FleetBenchmark.run(
                 quick
                         ? new FleetOptions(QUICK_CHUNKS, QUICK_MANAGERS, isCluster, QUICK_SECONDS, directory)
                         : new FleetOptions(chunks, managers, isCluster, seconds, directory),
-                System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return 0;
+                progress);
     }
 }

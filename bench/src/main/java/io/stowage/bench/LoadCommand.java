@@ -3,31 +3,24 @@ package io.stowage.bench;
 import io.stowage.bench.load.LoadBenchmark;
 import io.stowage.bench.load.LoadOptions;
 import io.stowage.bench.load.LoadReport;
-import io.stowage.bench.output.Json;
 import io.stowage.server.IdleStrategyKind;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench load}: a server over Aeron IPC with its journal on, against an echo of the same bytes. */
 @Command(
         name = "load",
         description = "A server over Aeron IPC with its journal on, against an echo of the same bytes, in turns.")
-final class LoadCommand implements Callable<Integer> {
+final class LoadCommand extends BenchmarkCommand<LoadReport> {
+    private static final int SECONDS = 30;
+    private static final int CHUNKS = 1_000;
+    private static final long GARBAGE_COMMANDS = 10_000_000;
     private static final int QUICK_SECONDS = 1;
     private static final int QUICK_CHUNKS = 100;
     private static final long QUICK_GARBAGE_COMMANDS = 10_000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(
             names = "--quick",
@@ -42,13 +35,13 @@ final class LoadCommand implements Callable<Integer> {
 
     @Option(
             names = "--rate",
-            defaultValue = "" + LoadOptions.RATE_DEFAULT,
+            defaultValue = "50000",
             description = "Commands a second of the open loop (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = "--window",
-            defaultValue = "" + LoadOptions.WINDOW_DEFAULT,
+            defaultValue = "256",
             description = "Commands in flight of the pipelined load (default: ${DEFAULT-VALUE}).")
     private int window;
 
@@ -76,21 +69,15 @@ final class LoadCommand implements Callable<Integer> {
             description = "Folder for the latencies as .hgrm files and pictures (default: none are written).")
     private @Nullable Path histograms;
 
-    LoadCommand() {}
-
     @Override
-    public Integer call() {
-        final LoadReport report = LoadBenchmark.run(options(), System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return 0;
+    LoadReport measure(final PrintStream progress) {
+        return LoadBenchmark.run(options(), progress);
     }
 
     private LoadOptions options() {
-        final int secondsDefault = quick ? QUICK_SECONDS : LoadOptions.SECONDS_DEFAULT;
-        final int chunksDefault = quick ? QUICK_CHUNKS : LoadOptions.CHUNKS_DEFAULT;
-        final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : LoadOptions.GARBAGE_COMMANDS_DEFAULT;
+        final int secondsDefault = quick ? QUICK_SECONDS : SECONDS;
+        final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
+        final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
         final IdleStrategyKind idleDefault = quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,

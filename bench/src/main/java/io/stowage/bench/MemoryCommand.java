@@ -1,14 +1,10 @@
 package io.stowage.bench;
 
-import io.stowage.bench.output.Json;
 import io.stowage.bench.space.MemoryBenchmark;
 import io.stowage.bench.space.MemoryReport;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
+import java.io.PrintStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench memory}: what the engine takes. */
 @Command(
@@ -16,15 +12,9 @@ import picocli.CommandLine.Spec;
         description =
                 "Off-heap memory of 10,000 chunks x 64 extent managers, the heap over 10 million commands, and the time"
                         + " of a start from a snapshot.")
-final class MemoryCommand implements Callable<Integer> {
+final class MemoryCommand extends BenchmarkCommand<MemoryReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final long QUICK_COMMANDS = 4_000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(names = "--quick", description = "A short run at 100 chunks: shows that everything runs.")
     private boolean quick;
@@ -38,16 +28,10 @@ final class MemoryCommand implements Callable<Integer> {
             description = "Commands to work through (default: ${DEFAULT-VALUE}).")
     private long commands;
 
-    MemoryCommand() {}
-
     @Override
-    public Integer call() {
-        final MemoryReport report = quick
-                ? MemoryBenchmark.run(QUICK_CHUNKS, QUICK_COMMANDS, System.err)
-                : MemoryBenchmark.run(chunks, commands, System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return 0;
+    MemoryReport measure(final PrintStream progress) {
+        return quick
+                ? MemoryBenchmark.run(QUICK_CHUNKS, QUICK_COMMANDS, progress)
+                : MemoryBenchmark.run(chunks, commands, progress);
     }
 }

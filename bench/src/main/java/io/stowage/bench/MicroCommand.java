@@ -3,27 +3,18 @@ package io.stowage.bench;
 import io.stowage.bench.micro.MicroBenchmarks;
 import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.micro.MicroReport;
-import io.stowage.bench.output.Json;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench micro}: the inner parts under JMH. */
 @Command(
         name = "micro",
         description =
                 "The engine and the codecs under JMH, with the garbage of each operation. Fails where the hot path makes any.")
-final class MicroCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; what JMH says goes to standard error in any case.")
-    private boolean json;
+final class MicroCommand extends BenchmarkCommand<MicroReport> {
 
     @Option(
             names = "--quick",
@@ -42,15 +33,9 @@ final class MicroCommand implements Callable<Integer> {
     @Option(names = "--iterations", description = "Measured seconds in each JVM (default: 5); as many warm up.")
     private @Nullable Integer iterations;
 
-    MicroCommand() {}
-
     @Override
-    public Integer call() {
-        final MicroReport report = MicroBenchmarks.run(options(), System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return report.garbageFree() ? 0 : 1;
+    MicroReport measure(final PrintStream progress) {
+        return MicroBenchmarks.run(options(), progress);
     }
 
     private MicroOptions options() {

@@ -1,28 +1,21 @@
 package io.stowage.bench;
 
-import io.stowage.bench.output.Json;
 import io.stowage.bench.placement.PlacementBenchmark;
 import io.stowage.bench.placement.PlacementOptions;
 import io.stowage.bench.placement.PlacementReport;
 import io.stowage.bench.placement.chart.PlacementCharts;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench placement}: where segments go, beside the policies of other systems. */
 @Command(
         name = "placement",
         description = "Time, garbage and evenness of placement decisions, beside those of Ozone, HDFS and CRUSH.")
-final class PlacementCommand implements Callable<Integer> {
+final class PlacementCommand extends BenchmarkCommand<PlacementReport> {
     private static final int DECISIONS = 20_000;
     private static final int BATCHES = 5;
     private static final int QUICK_DECISIONS = 640;
@@ -31,12 +24,6 @@ final class PlacementCommand implements Callable<Integer> {
     private static final int QUICK_SEGMENTS_PER_UNIT = 100;
     private static final int CLUSTERS = 200;
     private static final int QUICK_CLUSTERS = 5;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(
             names = "--quick",
@@ -85,24 +72,20 @@ final class PlacementCommand implements Callable<Integer> {
     @Option(names = "--cluster-files", paramLabel = "DIR", description = "Keep the cluster files here.")
     private @Nullable Path clusterFiles;
 
-    PlacementCommand() {}
+    @Override
+    PlacementReport measure(final PrintStream progress) {
+        if (clusterFiles != null) {
+            return PlacementBenchmark.run(options(clusterFiles), progress);
+        }
+        try (RunDirectory directory = new RunDirectory(null)) {
+            return PlacementBenchmark.run(options(directory.path()), progress);
+        }
+    }
 
     @Override
-    public Integer call() throws IOException {
-        final Path directory = clusterFiles == null ? Files.createTempDirectory("stowage-placement") : clusterFiles;
-        try {
-            final PlacementReport report = PlacementBenchmark.run(options(directory), System.err);
-            final PrintWriter out = spec.commandLine().getOut();
-            out.println(json ? Json.text(report) : report.text());
-            out.flush();
-            if (charts != null) {
-                PlacementCharts.write(report.timings(), report.fillings(), charts);
-            }
-            return report.isBroken() ? 1 : 0;
-        } finally {
-            if (clusterFiles == null) {
-                delete(directory);
-            }
+    void afterPrinting(final PlacementReport report) {
+        if (charts != null) {
+            PlacementCharts.write(report.timings(), report.fillings(), charts);
         }
     }
 
@@ -120,14 +103,5 @@ final class PlacementCommand implements Callable<Integer> {
                 !noCrush,
                 seed,
                 directory);
-    }
-
-    private static void delete(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            for (final Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(directory);
     }
 }

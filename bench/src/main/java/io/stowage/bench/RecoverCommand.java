@@ -1,29 +1,20 @@
 package io.stowage.bench;
 
-import io.stowage.bench.output.Json;
 import io.stowage.bench.recover.RecoverBenchmark;
 import io.stowage.bench.recover.RecoverChart;
 import io.stowage.bench.recover.RecoverReport;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench recover}: how long lost data stays at risk. */
 @Command(
         name = "recover",
         description =
                 "Time until all data is redundant again after chunks were lost, beside the shortest possible one and the rules of HDFS, Ozone and Ceph.")
-final class RecoverCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
+final class RecoverCommand extends BenchmarkCommand<RecoverReport> {
 
     @Option(names = "--quick", description = "Small clusters, one run of each: shows that everything runs.")
     private boolean quick;
@@ -43,17 +34,15 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--charts", paramLabel = "DIR", description = "Write a picture of the figures here, as SVG.")
     private @Nullable Path charts;
 
-    RecoverCommand() {}
+    @Override
+    RecoverReport measure(final PrintStream progress) {
+        return RecoverBenchmark.run(quick, quick ? 1 : seeds, extentManagers, progress);
+    }
 
     @Override
-    public Integer call() {
-        final RecoverReport report = RecoverBenchmark.run(quick, quick ? 1 : seeds, extentManagers, System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
+    void afterPrinting(final RecoverReport report) {
         if (charts != null) {
             RecoverChart.write(report, charts);
         }
-        return report.isBroken() ? 1 : 0;
     }
 }

@@ -3,15 +3,11 @@ package io.stowage.bench;
 import io.stowage.bench.load.SnapshotBenchmark;
 import io.stowage.bench.load.SnapshotOptions;
 import io.stowage.bench.load.SnapshotReport;
-import io.stowage.bench.output.Json;
-import java.io.PrintWriter;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench snapshot}: what a server under load notices of its snapshots. */
 @Command(
@@ -19,15 +15,9 @@ import picocli.CommandLine.Spec;
         description =
                 "How long a server's loop stands still while a snapshot of 10,000 chunks x 64 extent managers is made"
                         + " beside it, and without one.")
-final class SnapshotCommand implements Callable<Integer> {
+final class SnapshotCommand extends BenchmarkCommand<SnapshotReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_EXTENT_MANAGERS = 4;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; progress goes to standard error in any case.")
-    private boolean json;
 
     @Option(names = "--quick", description = "One snapshot at 100 chunks: shows that everything runs.")
     private boolean quick;
@@ -52,17 +42,11 @@ final class SnapshotCommand implements Callable<Integer> {
             description = "Folder for journal and snapshots, which is deleted in the end (default: a temporary one).")
     private @Nullable Path directory;
 
-    SnapshotCommand() {}
-
     @Override
-    public Integer call() {
+    SnapshotReport measure(final PrintStream progress) {
         final SnapshotOptions options = quick
                 ? new SnapshotOptions(QUICK_CHUNKS, QUICK_EXTENT_MANAGERS, 1, rate, directory)
                 : new SnapshotOptions(chunks, SnapshotOptions.EXTENT_MANAGERS, rounds, rate, directory);
-        final SnapshotReport report = SnapshotBenchmark.run(options, System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return 0;
+        return SnapshotBenchmark.run(options, progress);
     }
 }

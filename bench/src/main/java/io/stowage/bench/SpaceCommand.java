@@ -1,27 +1,18 @@
 package io.stowage.bench;
 
 import io.stowage.bench.micro.MicroOptions;
-import io.stowage.bench.output.Json;
 import io.stowage.bench.space.SpaceBenchmarks;
 import io.stowage.bench.space.SpaceReport;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
+import java.io.PrintStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench space}: each change of the accounting in a small and in a large cluster. */
 @Command(
         name = "space",
         description =
                 "Each change of the space accounting, and the view of it, at 100 and at 10,000 chunks x 64 extent managers.")
-final class SpaceCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--json", description = "Print JSON; what JMH says goes to standard error in any case.")
-    private boolean json;
+final class SpaceCommand extends BenchmarkCommand<SpaceReport> {
 
     @Option(
             names = "--quick",
@@ -45,17 +36,11 @@ final class SpaceCommand implements Callable<Integer> {
                     "Measured iterations of 0.3 seconds at each size in each JVM (default: ${DEFAULT-VALUE}); as many warm up.")
     private int iterations;
 
-    SpaceCommand() {}
-
     @Override
-    public Integer call() {
+    SpaceReport measure(final PrintStream progress) {
         final String operations = "\\." + include;
         final MicroOptions options =
                 quick ? SpaceBenchmarks.quick(operations) : SpaceBenchmarks.full(forks, iterations, operations);
-        final SpaceReport report = SpaceBenchmarks.run(options, System.err);
-        final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
-        out.flush();
-        return report.makesGarbage() ? 1 : 0;
+        return SpaceBenchmarks.run(options, progress);
     }
 }

@@ -11,7 +11,6 @@ import io.stowage.bench.load.ReportingManagers;
 import io.stowage.bench.load.SessionCommander;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.MediaContext;
@@ -81,10 +80,7 @@ final class BenchClients implements AutoCloseable {
 
     /** Frames numbered from 1, whatever the sessions number themselves. */
     static Frames frames(final Role role, final int sender) {
-        return new Frames(new CommandIdentity(role, sender, 1)
-                .cluster(
-                        BenchedCluster.CLUSTER.getMostSignificantBits(),
-                        BenchedCluster.CLUSTER.getLeastSignificantBits()));
+        return new Frames(BenchedCluster.CLUSTER, role, sender);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stowage.bench.cluster;
 
+import io.stowage.bench.Bounds;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.journal.SyncLevel;
@@ -41,33 +42,6 @@ public record ClusterOptions(
         int snapshotChunks,
         List<String> memberOptions,
         @Nullable Path directory) {
-    /** Default of {@link #members}. */
-    public static final int MEMBERS_DEFAULT = 3;
-
-    /** Default of {@link #seconds}. */
-    public static final int SECONDS_DEFAULT = 40;
-
-    /** Default of {@link #rounds}. */
-    public static final int ROUNDS_DEFAULT = 10;
-
-    /** Default of {@link #warmUpRounds}. */
-    public static final int WARM_UP_ROUNDS_DEFAULT = 5;
-
-    /** Default of {@link #window}. */
-    public static final int WINDOW_DEFAULT = 256;
-
-    /** Default of {@link #chunks}. */
-    public static final int CHUNKS_DEFAULT = 1_000;
-
-    /** Default of {@link #kills}. */
-    public static final int KILLS_DEFAULT = 3;
-
-    /** Default of {@link #snapshots}. */
-    public static final int SNAPSHOTS_DEFAULT = 5;
-
-    /** Default of {@link #snapshotChunks}. */
-    public static final int SNAPSHOT_CHUNKS_DEFAULT = 10_000;
-
     /** Longest turn: members that stand still for as long as others have theirs must not be taken for dead. */
     public static final int MAX_TURN_SECONDS = 1;
 
@@ -83,12 +57,12 @@ public record ClusterOptions(
         if (members != 3 && members != 5) {
             throw new IllegalArgumentException("a cluster has 3 or 5 members, not " + members);
         }
-        require("seconds", seconds, 1, MAX_SECONDS);
-        require("rounds", rounds, 1, MAX_SECONDS);
-        require("warm-up-rounds", warmUpRounds, 0, MAX_SECONDS);
-        require("window", window, 1, MAX_WINDOW);
-        require("kills", kills, 0, MAX_KILLS);
-        require("snapshots", snapshots, 0, MAX_KILLS);
+        Bounds.require("seconds", seconds, 1, MAX_SECONDS);
+        Bounds.require("rounds", rounds, 1, MAX_SECONDS);
+        Bounds.require("warm-up-rounds", warmUpRounds, 0, MAX_SECONDS);
+        Bounds.require("window", window, 1, MAX_WINDOW);
+        Bounds.require("kills", kills, 0, MAX_KILLS);
+        Bounds.require("snapshots", snapshots, 0, MAX_KILLS);
         new FleetShape(chunks).limits();
         new FleetShape(snapshotChunks).limits();
         if (seconds > rounds * TURNS_PER_ROUND * MAX_TURN_SECONDS) {
@@ -105,12 +79,5 @@ public record ClusterOptions(
     /** Extent managers with rows on every chunk of the cluster that makes snapshots. */
     public int extentManagers() {
         return EXTENT_MANAGERS;
-    }
-
-    private static void require(final String name, final int value, final int minimum, final int maximum) {
-        if (value < minimum || value > maximum) {
-            throw new IllegalArgumentException(
-                    name + " must be between " + minimum + " and " + maximum + ", not " + value);
-        }
     }
 }

@@ -1,10 +1,12 @@
 package io.stowage.bench.cluster;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.load.LoadReport;
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +23,8 @@ public record ClusterReport(
         List<Outage> outages,
         @Nullable Stall stall,
         Setup setup,
-        Machine machine) {
-    private static final double NS_PER_MICRO = 1_000.0;
+        Machine machine)
+        implements Report {
     private static final double NS_PER_MILLI = 1_000_000.0;
 
     /** Keeps what is given. */
@@ -74,16 +76,10 @@ public record ClusterReport(
      */
     public record Stall(int snapshots, int chunks, long spaceRows, long aloneNs, long medianNs, long longestNs) {
         private String text() {
-            return String.format(
-                    Locale.ROOT,
+            return format(
                     "a command waits at most %s ms (median of %d: %s ms) while the members save %,d chunks with %,d space rows,"
                             + " and %s ms without%n%n",
-                    millis(longestNs),
-                    snapshots,
-                    millis(medianNs),
-                    chunks,
-                    spaceRows,
-                    millis(aloneNs));
+                    millis(longestNs), snapshots, millis(medianNs), chunks, spaceRows, millis(aloneNs));
         }
     }
 
@@ -119,52 +115,26 @@ public record ClusterReport(
             long turnMillis,
             double loadAverageAtTheEnd) {}
 
-    /** The report for people: ratios first. */
+    @Override
     public String text() {
-        final Table ratioTable = new Table("stowage / echo", "median", "min", "max", "target", "");
-        for (final LoadReport.Ratio each : ratios) {
-            ratioTable.row(
-                    each.name(),
-                    decimal(each.median()),
-                    decimal(each.min()),
-                    decimal(each.max()),
-                    decimal(each.target()),
-                    each.met() ? "met" : "missed");
-        }
-        final Table table = new Table("load", "of", "p50 us", "p90 us", "p99 us", "p99.9 us", "max us", "commands/s");
-        for (final LoadReport.Figures each : figures) {
-            final boolean isTimed = each.roundTrips() > 0;
-            table.row(
-                    each.load(),
-                    each.of(),
-                    isTimed ? micros(each.p50Ns()) : "",
-                    isTimed ? micros(each.p90Ns()) : "",
-                    isTimed ? micros(each.p99Ns()) : "",
-                    isTimed ? micros(each.p999Ns()) : "",
-                    isTimed ? micros(each.maxNs()) : "",
-                    String.format(Locale.ROOT, "%,.0f", each.commandsPerSecond()));
-        }
-        return ratioTable.text() + "\n\n" + table.text() + "\n\n" + outagesText() + (stall == null ? "" : stall.text())
-                + conditions();
+        return LoadReport.Ratio.table("stowage / echo", ratios) + "\n\n" + LoadReport.Figures.table(figures, "%,.1f")
+                + "\n\n" + outagesText() + (stall == null ? "" : stall.text()) + conditions();
     }
 
     private String outagesText() {
         if (outages.isEmpty()) {
             return "";
         }
-        final Table table =
-                new Table("without service", "kills", "min ms", "p50 ms", "p90 ms", "max ms", "p50 / election timeout");
-        for (final Outage each : outages) {
-            table.row(
-                    each.of(),
-                    Integer.toString(each.kills()),
-                    millis(each.minNs()),
-                    millis(each.p50Ns()),
-                    millis(each.p90Ns()),
-                    millis(each.maxNs()),
-                    decimal(each.medianShare()));
-        }
-        return table.text() + "\n\n";
+        return Table.of(outages)
+                        .column("without service", Outage::of)
+                        .column("kills", Outage::kills)
+                        .column("min ms", each -> millis(each.minNs))
+                        .column("p50 ms", each -> millis(each.p50Ns))
+                        .column("p90 ms", each -> millis(each.p90Ns))
+                        .column("max ms", each -> millis(each.maxNs))
+                        .column("p50 / election timeout", "%.2f", Outage::medianShare)
+                        .text()
+                + "\n\n";
     }
 
     private String conditions() {
@@ -176,18 +146,10 @@ public record ClusterReport(
                 + setup.turnMillis() + " ms a turn; sync " + setup.sync() + "; members' journals "
                 + (setup.journal() ? "on" : "off") + '\n'
                 + machine.describe() + " at the start, "
-                + String.format(Locale.ROOT, "%.2f", setup.loadAverageAtTheEnd()) + " at the end\n";
-    }
-
-    private static String decimal(final double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
-    }
-
-    private static String micros(final long ns) {
-        return String.format(Locale.ROOT, "%,.1f", ns / NS_PER_MICRO);
+                + format("%.2f", setup.loadAverageAtTheEnd()) + " at the end\n";
     }
 
     private static String millis(final long ns) {
-        return String.format(Locale.ROOT, "%,.0f", ns / NS_PER_MILLI);
+        return format("%,.0f", ns / NS_PER_MILLI);
     }
 }

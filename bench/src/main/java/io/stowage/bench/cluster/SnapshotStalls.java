@@ -6,14 +6,13 @@ import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.load.Loop;
 import io.stowage.bench.load.Sample;
+import io.stowage.bench.load.SnapshotThread;
 import io.stowage.bench.load.Traffic;
 import io.stowage.codecs.Role;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -73,21 +72,13 @@ final class SnapshotStalls {
     }
 
     private long besideSnapshotNs() {
-        final FutureTask<Boolean> snapshot = new FutureTask<>(this::takeSnapshot);
-        Thread.ofPlatform().daemon().name("bench-snapshot").start(snapshot);
+        final SnapshotThread<Boolean> snapshot = new SnapshotThread<>(this::takeSnapshot);
         long longestNs = 0;
-        while (!snapshot.isDone()) {
+        while (snapshot.isRunning()) {
             longestNs = Math.max(longestNs, longestNs());
         }
-        try {
-            if (!snapshot.get()) {
-                throw new BenchException("no member took the request for a snapshot");
-            }
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BenchException("interrupted while a snapshot was made", e);
-        } catch (final ExecutionException e) {
-            throw new BenchException("no snapshot was made: " + e.getCause(), e);
+        if (!snapshot.result()) {
+            throw new BenchException("no member took the request for a snapshot");
         }
         return longestNs;
     }

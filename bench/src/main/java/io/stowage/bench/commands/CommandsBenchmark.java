@@ -2,6 +2,7 @@ package io.stowage.bench.commands;
 
 import io.stowage.bench.BenchException;
 import io.stowage.bench.RunDirectory;
+import io.stowage.bench.output.Numbers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,8 +86,7 @@ public final class CommandsBenchmark {
             }
         }
         final Map<String, Double> medians = new LinkedHashMap<>();
-        seconds.forEach(
-                (name, all) -> medians.put(name, all.stream().sorted().toList().get(all.size() / 2)));
+        seconds.forEach((name, all) -> medians.put(name, Numbers.median(all, Double::doubleValue)));
         return medians;
     }
 

@@ -1,7 +1,11 @@
 package io.stowage.bench.daemons;
 
+import static io.stowage.bench.output.Numbers.format;
+
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a fleet of chunk daemons costs a server.
@@ -36,25 +40,31 @@ public record FleetReport(
         long managersConnectMs,
         long managersLost,
         long managersAgainMs,
-        long statusMs) {
-    /** The report for people. */
+        long statusMs)
+        implements Report {
+    private record Line(String name, Object value) {}
+
+    @Override
     public String text() {
-        final Table table = new Table("chunk daemons", Integer.toString(chunks));
-        table.row("all registered after", connectMs + " ms");
-        table.row("acks in " + seconds + " s", Long.toString(acks));
-        table.row("sessions lost", Long.toString(lost));
-        table.row("server: share of a processor", String.format(Locale.ROOT, "%.1f %%", 100 * processorShare));
-        table.row("server: more memory", (memoryBytes >> 20) + " MiB");
-        table.row("server: more descriptors", Long.toString(descriptors));
-        table.row("server: log a second", (logBytesPerSecond >> 10) + " KiB");
-        table.row("after kill -9 all again after", againMs + " ms");
-        table.row("status for an operator within", statusMs + " ms");
+        final List<Line> lines = new ArrayList<>();
+        lines.add(new Line("all registered after", connectMs + " ms"));
+        lines.add(new Line("acks in " + seconds + " s", acks));
+        lines.add(new Line("sessions lost", lost));
+        lines.add(new Line("server: share of a processor", format("%.1f %%", 100 * processorShare)));
+        lines.add(new Line("server: more memory", (memoryBytes >> 20) + " MiB"));
+        lines.add(new Line("server: more descriptors", descriptors));
+        lines.add(new Line("server: log a second", (logBytesPerSecond >> 10) + " KiB"));
+        lines.add(new Line("after kill -9 all again after", againMs + " ms"));
+        lines.add(new Line("status for an operator within", statusMs + " ms"));
         if (managers > 0) {
-            table.row("extent managers", Integer.toString(managers));
-            table.row("all had a session after", managersConnectMs + " ms");
-            table.row("sessions of theirs lost", Long.toString(managersLost));
-            table.row("after kill -9 all again after", managersAgainMs + " ms");
+            lines.add(new Line("extent managers", managers));
+            lines.add(new Line("all had a session after", managersConnectMs + " ms"));
+            lines.add(new Line("sessions of theirs lost", managersLost));
+            lines.add(new Line("after kill -9 all again after", managersAgainMs + " ms"));
         }
-        return table.text();
+        return Table.of(lines)
+                .column("chunk daemons", Line::name)
+                .column(Integer.toString(chunks), Line::value)
+                .text();
     }
 }

@@ -10,15 +10,6 @@ import io.stowage.bench.BenchException;
  * @param seed     of all that varies.
  */
 public record EnduranceOptions(long commands, int chunks, int ems, long seed) {
-    /** Commands of a full run. */
-    public static final long COMMANDS_DEFAULT = 100_000_000;
-
-    /** Chunks of the fleet. */
-    public static final int CHUNKS_DEFAULT = 256;
-
-    /** Extent managers. */
-    public static final int EMS_DEFAULT = 64;
-
     private static final long COMMANDS_MIN = 1_000;
 
     /** Checks the options. */

@@ -1,10 +1,13 @@
 package io.stowage.bench.endurance;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a run showed.
@@ -42,7 +45,8 @@ public record EnduranceReport(
         boolean verified,
         boolean healed,
         String stateHash,
-        Machine machine) {
+        Machine machine)
+        implements Report {
     /** What the measurement itself may leave on the heap in a whole run, bytes. */
     static final long HARNESS_BYTES = 64 << 10;
 
@@ -67,45 +71,42 @@ public record EnduranceReport(
         return offHeapBytesStart == offHeapBytesEnd && garbageBytes < HARNESS_BYTES && verified && healed;
     }
 
-    /** The report for people. */
+    @Override
+    public boolean hasFailed() {
+        return !held();
+    }
+
+    @Override
     public String text() {
-        final Table table = new Table("table", "rows", "high water", "capacity");
-        for (final TableFill each : tables) {
-            table.row(each.name(), figure(each.rows()), figure(each.highWater()), figure(each.capacity()));
-        }
-        final StringBuilder answers = new StringBuilder();
-        results.entrySet().stream()
+        final String table = Table.of(tables)
+                .column("table", TableFill::name)
+                .column("rows", "%,d", TableFill::rows)
+                .column("high water", "%,d", TableFill::highWater)
+                .column("capacity", "%,d", TableFill::capacity)
+                .text();
+        final String answers = results.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .forEach(each -> answers.append(answers.isEmpty() ? "" : ", ")
-                        .append(each.getKey())
-                        .append(' ')
-                        .append(figure(each.getValue())));
+                .map(each -> format("%s %,d", each.getKey(), each.getValue()))
+                .collect(Collectors.joining(", "));
         return String.join(
                 "\n",
-                "commands          " + figure(commands) + ", and " + figure(queries) + " queries in between",
-                "time              " + time(nsPerCommand) + " a command on the processor, " + time(wallNsPerCommand)
-                        + " by the clock, generator included",
-                "off-heap          " + figure(offHeapBytesStart) + " bytes at the start, " + figure(offHeapBytesEnd)
-                        + " at the end",
-                "garbage           " + figure(garbageBytes) + " bytes after the first " + figure(warmUpCommands)
-                        + " commands: " + String.format(Locale.ROOT, "%.6f", bytesPerCommand) + " a command",
+                format("commands          %,d, and %,d queries in between", commands, queries),
+                format(
+                        "time              %.0f ns a command on the processor, %.0f ns by the clock, generator included",
+                        nsPerCommand, wallNsPerCommand),
+                format("off-heap          %,d bytes at the start, %,d at the end", offHeapBytesStart, offHeapBytesEnd),
+                format(
+                        "garbage           %,d bytes after the first %,d commands: %.6f a command",
+                        garbageBytes, warmUpCommands, bytesPerCommand),
                 "answers           " + answers,
-                "events            " + figure(events),
+                format("events            %,d", events),
                 "sums              " + (verified ? "agree with their rows" : "DO NOT AGREE"),
                 "after reports     " + (healed ? "every chunk's view is the truth" : "VIEWS DIFFER FROM THE TRUTH"),
                 "state hash        " + stateHash,
                 "",
-                table.text(),
+                table,
                 "",
                 machine.describe(),
                 "");
-    }
-
-    private static String time(final double ns) {
-        return String.format(Locale.ROOT, "%.0f ns", ns);
-    }
-
-    private static String figure(final long value) {
-        return String.format(Locale.ROOT, "%,d", value);
     }
 }

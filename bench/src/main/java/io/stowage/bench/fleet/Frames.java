@@ -3,10 +3,12 @@ package io.stowage.bench.fleet;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import java.util.UUID;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -24,6 +26,12 @@ public final class Frames {
     /** Frames of one sender. */
     public Frames(final CommandIdentity identity) {
         this.identity = identity;
+    }
+
+    /** Frames of a sender in its first incarnation, numbered from 1, whatever its session numbers itself. */
+    public Frames(final UUID clusterId, final Role role, final int sender) {
+        this(new CommandIdentity(role, sender, 1)
+                .cluster(clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits()));
     }
 
     /** The number of the frame that was encoded last. */

@@ -18,9 +18,6 @@ public record JournalOptions(
         int commits,
         int rounds,
         @Nullable Path directory) {
-    /** Default of {@link #commandBytes}: about a reservation of one extent. */
-    public static final int COMMAND_BYTES_DEFAULT = 128;
-
     private static final int MAX_COMMAND_BYTES = 1 << 16;
 
     /** Checks the options. */

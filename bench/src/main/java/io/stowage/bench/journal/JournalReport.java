@@ -1,9 +1,11 @@
 package io.stowage.bench.journal;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What the journal costs beside its floors.
@@ -14,7 +16,8 @@ import java.util.Locale;
  * @param fileSystem type of the file system.
  */
 public record JournalReport(
-        List<Append> appends, List<Commit> commits, JournalOptions options, String fileSystem, Machine machine) {
+        List<Append> appends, List<Commit> commits, JournalOptions options, String fileSystem, Machine machine)
+        implements Report {
     private static final double COPY_TARGET = 3;
     private static final double CHRONICLE_TARGET = 1;
     private static final double COMMIT_TARGET = 0.8;
@@ -48,41 +51,33 @@ public record JournalReport(
      */
     public record Commit(int batch, double floorPerSecond, double ownPerSecond, double share) {}
 
-    /** The report for people. */
+    @Override
     public String text() {
-        final Table append = new Table(
-                "commands a batch", "ours / copy", "ours / Chronicle", "copy ns", "Chronicle ns", "ours ns", "target");
-        for (final Append each : appends) {
-            append.row(
-                    Integer.toString(each.batch()),
-                    figure("%.2f", each.toCopy()),
-                    figure("%.2f", each.toChronicle()),
-                    figure("%.1f", each.copyNs()),
-                    figure("%.1f", each.chronicleNs()),
-                    figure("%.1f", each.ownNs()),
-                    each.toCopy() <= COPY_TARGET && each.toChronicle() < CHRONICLE_TARGET ? "met" : "missed");
-        }
-        final Table commit = new Table("commands a batch", "ours / fdatasync", "fdatasync /s", "ours /s", "target");
-        for (final Commit each : commits) {
-            commit.row(
-                    Integer.toString(each.batch()),
-                    figure("%.2f", each.share()),
-                    figure("%,.0f", each.floorPerSecond()),
-                    figure("%,.0f", each.ownPerSecond()),
-                    each.share() >= COMMIT_TARGET ? "met" : "missed");
-        }
+
+        final String append = Table.of(appends)
+                .column("commands a batch", Append::batch)
+                .column("ours / copy", "%.2f", Append::toCopy)
+                .column("ours / Chronicle", "%.2f", Append::toChronicle)
+                .column("copy ns", "%.1f", Append::copyNs)
+                .column("Chronicle ns", "%.1f", Append::chronicleNs)
+                .column("ours ns", "%.1f", Append::ownNs)
+                .verdict("target", each -> each.toCopy <= COPY_TARGET && each.toChronicle < CHRONICLE_TARGET)
+                .text();
+        final String commit = Table.of(commits)
+                .column("commands a batch", Commit::batch)
+                .column("ours / fdatasync", "%.2f", Commit::share)
+                .column("fdatasync /s", "%,.0f", Commit::floorPerSecond)
+                .column("ours /s", "%,.0f", Commit::ownPerSecond)
+                .verdict("target", each -> each.share >= COMMIT_TARGET)
+                .text();
         return "Appending commands of " + options.commandBytes() + " bytes, nothing forced; a command\n"
-                + append.text()
-                + "\nTarget: at most " + figure("%.0f", COPY_TARGET)
+                + append
+                + "\nTarget: at most " + format("%.0f", COPY_TARGET)
                 + " x a copy of the same bytes into a mapped file, and less than one Chronicle excerpt a command.\n\n"
                 + "Group commit (sync = batch), batches a second\n"
-                + commit.text()
-                + "\nTarget: at least " + figure("%.0f %%", 100 * COMMIT_TARGET)
+                + commit
+                + "\nTarget: at least " + format("%.0f %%", 100 * COMMIT_TARGET)
                 + " of writing the same bytes into an allotted file, each followed by fdatasync.\n"
                 + options.rounds() + " rounds, file system " + fileSystem + "; " + machine.describe() + '\n';
-    }
-
-    private static String figure(final String format, final double value) {
-        return String.format(Locale.ROOT, format, value);
     }
 }

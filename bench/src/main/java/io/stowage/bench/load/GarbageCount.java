@@ -3,10 +3,8 @@ package io.stowage.bench.load;
 import com.sun.management.ThreadMXBean;
 import io.aeron.Aeron;
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.client.StowageClient;
-import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -33,14 +31,10 @@ final class GarbageCount {
         progress.println("bench: counting the garbage of " + commands + " commands");
         final FleetShape shape = new FleetShape(options.chunks());
         try (LoadedServer server = LoadedServer.threaded(directory, shape.limits(), IDLE);
-                Aeron aeron = LoadedServer.connectAeron(server.context().media().aeronDirectoryName())) {
+                Aeron aeron = server.connectAeron()) {
             server.build(aeron, shape);
             try (StowageClient session = server.connectExtentManager(aeron)) {
-                final Traffic traffic = new Traffic(
-                        Link.of(session),
-                        server.frames(Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
-                        IDLE.create(),
-                        server::requireRunning);
+                final Traffic traffic = server.traffic(Link.of(session), server::requireRunning);
                 // Until then the compilers still work, and what they cannot yet leave out is allocated.
                 Loop.send(traffic, commands / WARM_UP_SHARE, options.window());
                 final long answeredBefore = traffic.received();

@@ -3,12 +3,9 @@ package io.stowage.bench.load;
 import io.aeron.Aeron;
 import io.stowage.bench.BenchException;
 import io.stowage.bench.RunDirectory;
-import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
-import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.output.Machine;
 import io.stowage.client.StowageClient;
-import io.stowage.codecs.Role;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -81,17 +78,16 @@ public final class LoadBenchmark implements AutoCloseable {
         progress.println("bench: making " + options.chunks() + " chunks");
         final FleetShape shape = new FleetShape(options.chunks());
         host.turn(server::doWork);
-        final Aeron aeron =
-                keep(LoadedServer.connectAeron(server.context().media().aeronDirectoryName()));
+        final Aeron aeron = keep(server.connectAeron());
         server.build(aeron, shape);
         final StowageClient session = keep(server.connectExtentManager(aeron));
-        final Traffic toServer = traffic(Link.of(session));
+        final Traffic toServer = server.traffic(Link.of(session), host::requireRunning);
         answerBothKinds(toServer);
 
         final EchoServer echo = keep(new EchoServer(server.context().media(), toServer.replies()));
         host.turn(echo::doWork);
         final EchoClient echoClient = keep(new EchoClient(LoadedServer.connectAeron(echo.aeronDirectoryName())));
-        final Traffic toEcho = traffic(echoClient);
+        final Traffic toEcho = server.traffic(echoClient, host::requireRunning);
         answerBothKinds(toEcho);
 
         final Contest roundTrips = new Contest("round trip", Loop::roundTrips);
@@ -154,11 +150,6 @@ public final class LoadBenchmark implements AutoCloseable {
         }
         traffic.drain();
         return loop.run(traffic, options.sliceNs());
-    }
-
-    private Traffic traffic(final Link link) {
-        final Frames frames = server.frames(Role.EXTENT_MANAGER, Fleet.MEASURED_EM);
-        return new Traffic(link, frames, options.idle().create(), host::requireRunning);
     }
 
     /** One reservation and one free, one after the other. */

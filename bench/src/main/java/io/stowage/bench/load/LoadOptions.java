@@ -1,5 +1,6 @@
 package io.stowage.bench.load;
 
+import io.stowage.bench.Bounds;
 import io.stowage.server.IdleStrategyKind;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -26,30 +27,15 @@ public record LoadOptions(
         IdleStrategyKind idle,
         @Nullable Path directory,
         @Nullable Path histograms) {
-    /** Default of {@link #seconds}. */
-    public static final int SECONDS_DEFAULT = 30;
-
-    /** Default of {@link #chunks}. */
-    public static final int CHUNKS_DEFAULT = 1_000;
-
-    /** Default of {@link #rate}. */
-    public static final int RATE_DEFAULT = 50_000;
-
-    /** Default of {@link #window}. */
-    public static final int WINDOW_DEFAULT = 256;
-
-    /** Default of {@link #garbageCommands}. */
-    public static final long GARBAGE_COMMANDS_DEFAULT = 10_000_000;
-
     private static final int MIN_ROUNDS = 5;
     private static final long SLICES_PER_ROUND = 6;
     private static final int MAX_WINDOW = 4_096;
 
     /** Checks the options. */
     public LoadOptions {
-        require("seconds", seconds, 3_600);
-        require("rate", rate, 10_000_000);
-        require("window", window, MAX_WINDOW);
+        Bounds.require("seconds", seconds, 1, 3_600);
+        Bounds.require("rate", rate, 1, 10_000_000);
+        Bounds.require("window", window, 1, MAX_WINDOW);
         if (garbageCommands < 0) {
             throw new IllegalArgumentException("garbage-commands must not be negative: " + garbageCommands);
         }
@@ -67,11 +53,5 @@ public record LoadOptions(
     /** Time of one turn, nanoseconds. */
     public long sliceNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds() * SLICES_PER_ROUND);
-    }
-
-    private static void require(final String name, final int value, final int maximum) {
-        if (value < 1 || value > maximum) {
-            throw new IllegalArgumentException(name + " must be between 1 and " + maximum + ", not " + value);
-        }
     }
 }

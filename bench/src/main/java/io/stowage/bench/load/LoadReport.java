@@ -1,9 +1,12 @@
 package io.stowage.bench.load;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a run showed.
@@ -12,7 +15,8 @@ import java.util.Locale;
  * @param garbage of the server's thread.
  * @param setup   under what conditions.
  */
-public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garbage, Setup setup, Machine machine) {
+public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garbage, Setup setup, Machine machine)
+        implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
     private static final double PERCENT = 100;
 
@@ -32,7 +36,19 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
      * @param target that the median should keep.
      * @param met    whether it does.
      */
-    public record Ratio(String name, double median, double min, double max, double target, boolean met) {}
+    public record Ratio(String name, double median, double min, double max, double target, boolean met) {
+        /** Ratios for people, under a title that says of what. */
+        public static String table(final String title, final List<Ratio> ratios) {
+            return Table.of(ratios)
+                    .column(title, Ratio::name)
+                    .column("median", "%.2f", Ratio::median)
+                    .column("min", "%.2f", Ratio::min)
+                    .column("max", "%.2f", Ratio::max)
+                    .column("target", "%.2f", Ratio::target)
+                    .verdict("", Ratio::met)
+                    .text();
+        }
+    }
 
     /**
      * Figures of one kind of load, over all rounds.
@@ -55,7 +71,25 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             long p999Ns,
             long maxNs,
             long commands,
-            double commandsPerSecond) {}
+            double commandsPerSecond) {
+        /** Figures for people, with times in a format for microseconds. */
+        public static String table(final List<Figures> figures, final String micros) {
+            return Table.of(figures)
+                    .column("load", Figures::load)
+                    .column("of", Figures::of)
+                    .column("p50 us", micros, each -> each.micros(each.p50Ns))
+                    .column("p90 us", micros, each -> each.micros(each.p90Ns))
+                    .column("p99 us", micros, each -> each.micros(each.p99Ns))
+                    .column("p99.9 us", micros, each -> each.micros(each.p999Ns))
+                    .column("max us", micros, each -> each.micros(each.maxNs))
+                    .column("commands/s", "%,.0f", Figures::commandsPerSecond)
+                    .text();
+        }
+
+        private @Nullable Double micros(final long ns) {
+            return roundTrips > 0 ? ns / NS_PER_MICRO : null;
+        }
+    }
 
     /**
      * What the server's thread left on the heap after warm-up, with Aeron, journal and replies.
@@ -107,49 +141,21 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             double stallsPerSecond,
             double loadAverageAtTheEnd) {}
 
-    /** The report for people: ratios first. */
+    @Override
     public String text() {
-        final Table ratioTable = new Table("server / echo", "median", "min", "max", "target", "");
-        for (final Ratio each : ratios) {
-            ratioTable.row(
-                    each.name(),
-                    ratio(each.median()),
-                    ratio(each.min()),
-                    ratio(each.max()),
-                    ratio(each.target()),
-                    each.met() ? "met" : "missed");
-        }
-        final Table table = new Table("load", "of", "p50 us", "p90 us", "p99 us", "p99.9 us", "max us", "commands/s");
-        for (final Figures each : figures) {
-            final boolean isTimed = each.roundTrips() > 0;
-            table.row(
-                    each.load(),
-                    each.of(),
-                    isTimed ? micros(each.p50Ns()) : "",
-                    isTimed ? micros(each.p90Ns()) : "",
-                    isTimed ? micros(each.p99Ns()) : "",
-                    isTimed ? micros(each.p999Ns()) : "",
-                    isTimed ? micros(each.maxNs()) : "",
-                    String.format(Locale.ROOT, "%,.0f", each.commandsPerSecond()));
-        }
-        return ratioTable.text() + "\n\n" + table.text() + "\n\n" + stallsText() + "\n" + garbageText() + "\n\n"
-                + conditions();
+        return Ratio.table("server / echo", ratios) + "\n\n" + Figures.table(figures, "%,.2f") + "\n\n" + stallsText()
+                + "\n" + garbageText() + "\n\n" + conditions();
     }
 
     private String stallsText() {
-        return String.format(
-                Locale.ROOT,
+        return format(
                 "with nothing to do but read the clock, one of the two threads stands still for more than a microsecond"
                         + " %,.0f times a second",
                 setup.stallsPerSecond());
     }
 
     private String garbageText() {
-        return String.format(
-                Locale.ROOT,
-                "the server's thread allocated %,d bytes over %,d commands",
-                garbage.bytes(),
-                garbage.commands());
+        return format("the server's thread allocated %,d bytes over %,d commands", garbage.bytes(), garbage.commands());
     }
 
     private String conditions() {
@@ -159,16 +165,8 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
                 + setup.rate() + " commands/s; window " + setup.window() + "; " + setup.rounds() + " rounds of "
                 + setup.sliceMillis() + " ms a turn; journal sync=" + setup.journalSync() + " on "
                 + setup.journalFileSystem() + ", " + setup.journalBytes() + " bytes written\n" + machine.describe()
-                + " at the start, " + String.format(Locale.ROOT, "%.2f", setup.loadAverageAtTheEnd())
-                + " at the end; had " + String.format(Locale.ROOT, "%.0f", PERCENT * setup.cpuShare())
+                + " at the start, " + format("%.2f", setup.loadAverageAtTheEnd())
+                + " at the end; had " + format("%.0f", PERCENT * setup.cpuShare())
                 + " % of two processors\n";
-    }
-
-    private static String ratio(final double value) {
-        return String.format(Locale.ROOT, "%.2f", value);
-    }
-
-    private static String micros(final long ns) {
-        return String.format(Locale.ROOT, "%,.2f", ns / NS_PER_MICRO);
     }
 }

@@ -8,7 +8,6 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
@@ -95,12 +94,18 @@ final class LoadedServer implements AutoCloseable {
         return StowageClient.connect(session(aeron, Role.EXTENT_MANAGER, Fleet.MEASURED_EM));
     }
 
-    /** Frames numbered from 1, whatever the sessions number themselves. */
-    Frames frames(final Role role, final int sender) {
-        return new Frames(new CommandIdentity(role, sender, 1)
-                .cluster(
-                        server.clusterId().getMostSignificantBits(),
-                        server.clusterId().getLeastSignificantBits()));
+    /** The commands of the extent manager that is measured, over a link; the check fails where the other end has. */
+    Traffic traffic(final Link link, final Runnable healthCheck) {
+        return new Traffic(
+                link,
+                new Frames(server.clusterId(), Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
+                idle.create(),
+                healthCheck);
+    }
+
+    /** An Aeron client of this server. */
+    Aeron connectAeron() {
+        return connectAeron(context().media().aeronDirectoryName());
     }
 
     /** An Aeron client whose conductor is invoked by whoever polls. */

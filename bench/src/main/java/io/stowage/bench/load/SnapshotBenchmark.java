@@ -6,6 +6,7 @@ import io.stowage.bench.RunDirectory;
 import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import io.stowage.client.StowageClient;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
@@ -13,12 +14,8 @@ import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.SnapshotMaker;
 import java.io.PrintStream;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 
 /**
  * How long a server's loop stands still while a snapshot of its state is made beside it, and how long it does without one, under
@@ -67,21 +64,11 @@ public final class SnapshotBenchmark {
     private SnapshotReport measure() {
         final Machine machine = Machine.now();
         host.turn(server::doWork);
-        final Aeron aeron = LoadedServer.connectAeron(server.context().media().aeronDirectoryName());
-        try {
+        try (Aeron aeron = server.connectAeron()) {
             final long rows = fill(aeron);
             try (StowageClient session = server.connectExtentManager(aeron)) {
-                return measure(
-                        new Traffic(
-                                Link.of(session),
-                                server.frames(Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
-                                IDLE.create(),
-                                host::requireRunning),
-                        rows,
-                        machine);
+                return measure(server.traffic(Link.of(session), host::requireRunning), rows, machine);
             }
-        } finally {
-            CloseHelper.close(aeron);
         }
     }
 
@@ -113,30 +100,22 @@ public final class SnapshotBenchmark {
             made = besideSnapshot(traffic, busy);
             times[round] = (System.nanoTime() - snapshotNs) / NS_PER_MILLI;
         }
-        Arrays.sort(times);
+
         return new SnapshotReport(
                 options,
                 rows,
                 made.file().bytes(),
-                times[times.length / 2],
+                Numbers.median(times),
                 List.of(alone.figures(), busy.figures()),
                 machine);
     }
 
     /** Loads for as long as it takes to make a snapshot on a thread of its own. */
     private SnapshotMaker.Made besideSnapshot(final Traffic traffic, final LoadedPhase phase) {
-        final FutureTask<SnapshotMaker.Made> snapshot = new FutureTask<>(() -> maker.make(ReplayProgress.NONE));
         final PauseMeter pauses = meter();
-        Thread.ofPlatform().daemon().name("bench-snapshot").start(snapshot);
-        phase.run(traffic, pauses, () -> !snapshot.isDone());
-        try {
-            return snapshot.get();
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BenchException("interrupted while a snapshot was made", e);
-        } catch (final ExecutionException e) {
-            throw new BenchException("no snapshot was made: " + e.getCause(), e);
-        }
+        final SnapshotThread<SnapshotMaker.Made> snapshot = new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
+        phase.run(traffic, pauses, snapshot::isRunning);
+        return snapshot.result();
     }
 
     /** Looks at the loop from now on. */

@@ -1,9 +1,12 @@
 package io.stowage.bench.load;
 
+import static io.stowage.bench.output.Numbers.format;
+import static io.stowage.bench.output.Numbers.verdict;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What a server under load notices of its snapshots.
@@ -20,7 +23,8 @@ public record SnapshotReport(
         long snapshotBytes,
         double snapshotMs,
         List<Phase> phases,
-        Machine machine) {
+        Machine machine)
+        implements Report {
     private static final double TARGET_MS = 50;
     private static final double NS_PER_MICRO = 1_000.0;
 
@@ -49,31 +53,24 @@ public record SnapshotReport(
             long maxNs,
             long commands) {}
 
-    /** The report for people. */
+    @Override
     public String text() {
-        final Table table = new Table(
-                "the loop", "longest pause ms", "of all rounds", "p50 us", "p99 us", "p99.9 us", "max us", "commands");
-        for (final Phase each : phases) {
-            table.row(
-                    each.name(),
-                    millis(each.pauseMs()),
-                    millis(each.longestPauseMs()),
-                    micros(each.p50Ns()),
-                    micros(each.p99Ns()),
-                    micros(each.p999Ns()),
-                    micros(each.maxNs()),
-                    String.format(Locale.ROOT, "%,d", each.commands()));
-        }
+        final String table = Table.of(phases)
+                .column("the loop", Phase::name)
+                .column("longest pause ms", "%,.1f", Phase::pauseMs)
+                .column("of all rounds", "%,.1f", Phase::longestPauseMs)
+                .column("p50 us", "%,.1f", each -> each.p50Ns / NS_PER_MICRO)
+                .column("p99 us", "%,.1f", each -> each.p99Ns / NS_PER_MICRO)
+                .column("p99.9 us", "%,.1f", each -> each.p999Ns / NS_PER_MICRO)
+                .column("max us", "%,.1f", each -> each.maxNs / NS_PER_MICRO)
+                .column("commands", "%,d", Phase::commands)
+                .text();
         final double longest = phases.getLast().longestPauseMs();
-        return table.text()
-                + String.format(
-                        Locale.ROOT,
+        return table
+                + format(
                         "%n%nlongest pause while a snapshot is made: %.1f ms of at most %.0f: %s%n",
-                        longest,
-                        TARGET_MS,
-                        longest <= TARGET_MS ? "met" : "missed")
-                + String.format(
-                        Locale.ROOT,
+                        longest, TARGET_MS, verdict(longest <= TARGET_MS))
+                + format(
                         "%d snapshots of %.1f MiB, each made in %,.0f ms; %,d chunks x %d extent managers, %,d space rows;"
                                 + " %,d commands/s; three threads: loop with media driver, client, snapshot%n",
                         options.rounds(),
@@ -85,13 +82,5 @@ public record SnapshotReport(
                         options.rate())
                 + machine.describe()
                 + '\n';
-    }
-
-    private static String millis(final double value) {
-        return String.format(Locale.ROOT, "%,.1f", value);
-    }
-
-    private static String micros(final long ns) {
-        return String.format(Locale.ROOT, "%,.1f", ns / NS_PER_MICRO);
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -106,7 +107,8 @@ public final class MicroBenchmarks {
      */
     public static MicroResult result(final RunResult run, final double floorNs) {
         final Result<?> time = run.getPrimaryResult();
-        final double cpuShare = secondary(run, CpuShareProfiler.SHARE).getScore();
+        final double cpuShare =
+                secondary(run.getSecondaryResults(), CpuShareProfiler.SHARE).getScore();
         final double cpuNs = cpuNs(run);
         final double error = time.getScoreError();
         final boolean movesTheseBytes = name(run).startsWith(ReserveBenchmark.class.getSimpleName())
@@ -119,23 +121,24 @@ public final class MicroBenchmarks {
                 time.getStatistics().getMin(),
                 cpuShare,
                 cpuNs,
-                secondary(run, GARBAGE).getStatistics().getPercentile(50),
+                secondary(run.getSecondaryResults(), GARBAGE).getStatistics().getPercentile(50),
                 fewestOperations(run),
                 movesTheseBytes && floorNs > 0 ? cpuNs / floorNs : null);
     }
 
-    private static Result<?> secondary(final RunResult run, final String figure) {
-        final Result<?> result = run.getSecondaryResults().get(figure);
-        if (result == null) {
-            throw new BenchException("JMH reports no " + figure + " for " + name(run)
-                    + "; use a JVM that counts what a thread allocates, such as HotSpot");
+    /** A figure of a profiler, out of the secondary results of a run or an iteration. */
+    public static Result<?> secondary(final Map<String, ?> results, final String figure) {
+        if (results.get(figure) instanceof Result<?> result) {
+            return result;
         }
-        return result;
+        throw new BenchException(
+                "JMH reports no " + figure + "; use a JVM that counts what a thread allocates, such as HotSpot");
     }
 
     /** The compiler's time, which raises the share above 1, is not the benchmark's. */
     private static double cpuNs(final RunResult run) {
-        final double share = secondary(run, CpuShareProfiler.SHARE).getScore();
+        final double share =
+                secondary(run.getSecondaryResults(), CpuShareProfiler.SHARE).getScore();
         return run.getPrimaryResult().getScore() * Math.min(1, share);
     }
 

@@ -1,9 +1,11 @@
 package io.stowage.bench.micro;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * All rows of a run.
@@ -18,30 +20,33 @@ public record MicroReport(
         boolean garbageFree,
         List<String> jvmArguments,
         MicroOptions options,
-        Machine machine) {
+        Machine machine)
+        implements Report {
     /** Keeps what is given. */
     public MicroReport {
         results = List.copyOf(results);
         jvmArguments = List.copyOf(jvmArguments);
     }
 
-    /** The report for people. */
+    @Override
+    public boolean hasFailed() {
+        return !garbageFree;
+    }
+
+    @Override
     public String text() {
-        final Table table =
-                new Table("benchmark", "chunks", "ns/op", "+-", "best ns", "on cpu", "cpu ns/op", "B/op", "x copy");
-        for (final MicroResult each : results) {
-            table.row(
-                    each.benchmark(),
-                    each.chunks() == null ? "" : each.chunks(),
-                    figure("%.1f", each.nsPerOp()),
-                    figure("%.1f", each.errorNs()),
-                    figure("%.1f", each.bestNs()),
-                    figure("%.2f", each.cpuShare()),
-                    figure("%.1f", each.cpuNsPerOp()),
-                    figure("%.3f", each.bytesPerOp()),
-                    each.timesTheFloor() == null ? "" : figure("%.1f", each.timesTheFloor()));
-        }
-        final StringBuilder text = new StringBuilder(table.text())
+        final String table = Table.of(results)
+                .column("benchmark", MicroResult::benchmark)
+                .column("chunks", MicroResult::chunks)
+                .column("ns/op", "%.1f", MicroResult::nsPerOp)
+                .column("+-", "%.1f", MicroResult::errorNs)
+                .column("best ns", "%.1f", MicroResult::bestNs)
+                .column("on cpu", "%.2f", MicroResult::cpuShare)
+                .column("cpu ns/op", "%.1f", MicroResult::cpuNsPerOp)
+                .column("B/op", "%.3f", MicroResult::bytesPerOp)
+                .column("x copy", "%.1f", MicroResult::timesTheFloor)
+                .text();
+        final StringBuilder text = new StringBuilder(table)
                 .append(
                         "\n\n'best ns': the fastest iteration. 'on cpu': well below 1 says that other processes disturbed it;")
                 .append(
@@ -51,17 +56,11 @@ public record MicroReport(
                 .append('\n');
         for (final MicroResult each : results) {
             if (each.makesGarbage()) {
-                text.append("FAILED: ")
-                        .append(each.benchmark())
-                        .append(" makes ")
-                        .append(figure("%.1f", each.bytesPerOp()))
-                        .append(" bytes of garbage an operation; the hot path must make none\n");
+                text.append(format(
+                        "FAILED: %s makes %.1f bytes of garbage an operation; the hot path must make none\n",
+                        each.benchmark(), each.bytesPerOp()));
             }
         }
         return text.toString();
-    }
-
-    private static String figure(final String format, final double value) {
-        return String.format(Locale.ROOT, format, value);
     }
 }

@@ -36,8 +36,13 @@ public record MicroResult(
      */
     public static final double HARNESS_BYTES = 64 << 10;
 
-    /** Whether the hot path makes garbage: true from a byte an operation on, if they make more in an iteration than JMH itself may. */
+    /** Whether this benchmark makes garbage. */
     public boolean makesGarbage() {
+        return isGarbage(bytesPerOp, operations);
+    }
+
+    /** True from a byte an operation on, if the operations of an iteration make more than JMH itself may. */
+    public static boolean isGarbage(final double bytesPerOp, final long operations) {
         return !(bytesPerOp < GARBAGE_LIMIT_BYTES) && !(bytesPerOp * operations < HARNESS_BYTES);
     }
 }

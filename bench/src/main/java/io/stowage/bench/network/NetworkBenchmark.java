@@ -2,6 +2,7 @@ package io.stowage.bench.network;
 
 import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.network.NetworkReport.Result;
+import io.stowage.bench.output.Numbers;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.FindPeersEncoder;
@@ -64,8 +65,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
     }
 
     private static double medianMs(final List<Long> times) {
-        final long[] sorted = times.stream().mapToLong(Long::longValue).sorted().toArray();
-        return sorted[sorted.length / 2] / 1e6;
+        return Numbers.median(times, Long::doubleValue) / 1e6;
     }
 
     private void start() {

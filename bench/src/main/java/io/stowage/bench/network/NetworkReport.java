@@ -1,8 +1,10 @@
 package io.stowage.bench.network;
 
+import static io.stowage.bench.output.Numbers.format;
+
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What a run of the benchmark showed.
@@ -13,7 +15,8 @@ import java.util.Locale;
  * @param judgeMs  median time that the engine took to judge all nodes, milliseconds.
  * @param tickMs  the same for a tick that judges nobody.
  */
-public record NetworkReport(int nodes, int chunks, List<Result> results, double judgeMs, double tickMs) {
+public record NetworkReport(int nodes, int chunks, List<Result> results, double judgeMs, double tickMs)
+        implements Report {
     /**
      * A case.
      *
@@ -28,23 +31,20 @@ public record NetworkReport(int nodes, int chunks, List<Result> results, double 
         return results.stream().anyMatch(each -> each.wronglyIsolated > 0 || each.found < each.sick);
     }
 
-    /** For people. */
+    @Override
+    public boolean hasFailed() {
+        return isBroken();
+    }
+
+    @Override
     public String text() {
-        final Table table = new Table(
-                String.format(Locale.ROOT, "%,d nodes, %,d chunks", nodes, chunks),
-                "healthy ones isolated",
-                "poor ones",
-                "found",
-                "periods");
-        results.forEach(each -> table.row(
-                each.description, each.wronglyIsolated, each.sick, each.found, each.sick == 0 ? "-" : each.periods));
-        return table.text()
-                + System.lineSeparator()
-                + System.lineSeparator()
-                + String.format(
-                        Locale.ROOT,
-                        "a period takes %.2f ms of the engine, a tick without one %.2f ms",
-                        judgeMs,
-                        tickMs);
+        return Table.of(results)
+                        .column(format("%,d nodes, %,d chunks", nodes, chunks), Result::description)
+                        .column("healthy ones isolated", Result::wronglyIsolated)
+                        .column("poor ones", Result::sick)
+                        .column("found", Result::found)
+                        .column("periods", each -> each.sick == 0 ? "-" : each.periods)
+                        .text()
+                + format("%n%na period takes %.2f ms of the engine, a tick without one %.2f ms", judgeMs, tickMs);
     }
 }

@@ -1,6 +1,9 @@
 package io.stowage.bench.placement;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
@@ -8,8 +11,6 @@ import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
 import io.stowage.bench.placement.own.Ask;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a run showed.
@@ -29,7 +30,8 @@ public record PlacementReport(
         List<Target> targets,
         List<String> notes,
         PlacementOptions options,
-        Machine machine) {
+        Machine machine)
+        implements Report {
     private static final double PERCENT = 100;
 
     /** Keeps what is given. */
@@ -50,9 +52,14 @@ public record PlacementReport(
         return targets.stream().anyMatch(Target::isBroken);
     }
 
-    /** The report for people. */
+    @Override
+    public boolean hasFailed() {
+        return isBroken();
+    }
+
+    @Override
     public String text() {
-        final StringBuilder text = new StringBuilder(timeTable().text())
+        final StringBuilder text = new StringBuilder(timeTable())
                 .append(
                         "\n\n'ns': median of the batches by the clock. 'cpu ns': by the processor's time, without the waiting for one.\n'x ours': that, over that of ")
                 .append(Ask.BATCHED)
@@ -61,39 +68,33 @@ public record PlacementReport(
                 .append("' makes each decision a request of its own. Both reserve, account and answer; '")
                 .append(Ask.CHOICE)
                 .append("' only chooses, as peers do.\n\n")
-                .append(fillTable().text())
+                .append(fillTable())
                 .append("\n\n")
-                .append(siteTable().text())
+                .append(siteTable())
                 .append(
                         "\n\nSites of 4 to 16 nodes, the largest up to 4 times the smallest, for 2 or 3 replicas or EC 4+2. 'of what fits': extents placed until the first refusal,\nover those that fit if every choice is right; then the same with room kept for a rebuild, and each node lost in turn.\nThe rules of others are run here, not the products. What they rebuild may fill a node to the brim.\n\n")
-                .append(targetTable().text())
+                .append(targetTable())
                 .append("\n\n")
                 .append(feasibility.clusters())
-                .append(String.format(
-                        Locale.ROOT,
+                .append(format(
                         " clusters of any fill got %,d requests of any shape and refused %,d of them.%n",
-                        feasibility.requests(),
-                        feasibility.refused()));
+                        feasibility.requests(), feasibility.refused()));
         notes.forEach(note -> text.append("note: ").append(note).append('\n'));
         return text.append(machine.describe()).append('\n').toString();
     }
 
-    private Table timeTable() {
-        final Table table =
-                new Table("policy", "chunks", "% full", "ns", "best ns", "cpu ns", "x ours", "B/decision", "failed");
-        for (final Timing each : timings) {
-            table.row(
-                    each.peer(),
-                    figure("%,d", each.chunks()),
-                    each.fullPercent(),
-                    figure("%,.0f", each.nsPerDecision()),
-                    figure("%,.0f", each.minNsPerDecision()),
-                    figure("%,.0f", each.cpuNsPerDecision()),
-                    timesOurs(each),
-                    each.bytesPerDecision() < 0 ? "" : figure("%,.0f", each.bytesPerDecision()),
-                    percent(each.failures(), each.decisions()));
-        }
-        return table;
+    private String timeTable() {
+        return Table.of(timings)
+                .column("policy", Timing::peer)
+                .column("chunks", "%,d", Timing::chunks)
+                .column("% full", Timing::fullPercent)
+                .column("ns", "%,.0f", Timing::nsPerDecision)
+                .column("best ns", "%,.0f", Timing::minNsPerDecision)
+                .column("cpu ns", "%,.0f", Timing::cpuNsPerDecision)
+                .column("x ours", this::timesOurs)
+                .column("B/decision", "%,.0f", each -> each.bytesPerDecision() < 0 ? null : each.bytesPerDecision())
+                .column("failed", each -> percent(each.failures(), each.decisions()))
+                .text();
     }
 
     private String timesOurs(final Timing timing) {
@@ -101,100 +102,67 @@ public record PlacementReport(
                 .filter(other -> other.peer().equals(Ask.BATCHED)
                         && other.chunks() == timing.chunks()
                         && other.fullPercent() == timing.fullPercent())
-                .map(ours -> figure("%,.1f", timing.cpuNsPerDecision() / ours.cpuNsPerDecision()))
+                .map(ours -> format("%,.1f", timing.cpuNsPerDecision() / ours.cpuNsPerDecision()))
                 .findFirst()
                 .orElse("");
     }
 
-    private Table fillTable() {
-        final Table table = new Table(
-                "filled to 80 %",
-                "seen every",
-                "chunks",
-                "max/mean",
-                "stddev",
-                "min",
-                "max",
-                "overfull",
-                "not on 3 racks",
-                "zones",
-                "failed",
-                "new / fair",
-                "old after",
-                "later");
-        for (final Filling each : fillings) {
-            table.row(
-                    each.isWhole() ? each.peer() : each.peer() + " (ended by " + each.endedBy() + ')',
-                    each.refreshEvery() == 0 ? "never" : figure("%,d", each.refreshEvery()),
-                    figure("%,d", each.chunks()),
-                    figure("%.4f", each.maxOverMean()),
-                    figure("%.4f", each.stddev()),
-                    figure("%.3f", each.minUtilisation()),
-                    figure("%.3f", each.maxUtilisation()),
-                    each.overfull(),
-                    percent(each.rackViolations(), each.decisions()),
-                    each.zoneSpread() < 0 ? "" : figure("%.2f", each.zoneSpread()),
-                    percent(each.failures(), each.decisions()),
-                    optional("%.2f", each.newChunkShare()),
-                    optional("%.4f", each.skewAfter()),
-                    optional("%.4f", each.skewLater()));
-        }
-        return table;
+    private String fillTable() {
+        return Table.of(fillings)
+                .column(
+                        "filled to 80 %",
+                        each -> each.isWhole() ? each.peer() : each.peer() + " (ended by " + each.endedBy() + ')')
+                .column("seen every", each -> each.refreshEvery() == 0 ? "never" : format("%,d", each.refreshEvery()))
+                .column("chunks", "%,d", Filling::chunks)
+                .column("max/mean", "%.4f", Filling::maxOverMean)
+                .column("stddev", "%.4f", Filling::stddev)
+                .column("min", "%.3f", Filling::minUtilisation)
+                .column("max", "%.3f", Filling::maxUtilisation)
+                .column("overfull", Filling::overfull)
+                .column("not on 3 racks", each -> percent(each.rackViolations(), each.decisions()))
+                .column("zones", "%.2f", each -> each.zoneSpread() < 0 ? null : each.zoneSpread())
+                .column("failed", each -> percent(each.failures(), each.decisions()))
+                .column("new / fair", "%.2f", Filling::newChunkShare)
+                .column("old after", "%.4f", Filling::skewAfter)
+                .column("later", "%.4f", Filling::skewLater)
+                .text();
     }
 
-    private Table siteTable() {
-        final Table table = new Table(
-                "unequal sites",
-                "sites",
-                "of what fits",
-                "worst site",
-                "sites < 0.99",
-                "room kept",
-                "of what fits",
-                "losses rebuilt",
-                "segments rebuilt");
-        for (final UnequalSites each : unequalSites) {
-            table.row(
-                    each.policy(),
-                    each.sites(),
-                    figure("%.3f", each.meanPlaced()),
-                    figure("%.3f", each.worstPlaced()),
-                    percent(each.sitesBelow99Percent(), each.sites()),
-                    each.roomKept(),
-                    figure("%.3f", each.meanPlacedWithRoom()),
-                    percent(each.lossesRebuilt(), each.losses()),
-                    percent(each.segmentsLost() - each.segmentsWithoutPlace(), each.segmentsLost()));
-        }
-        return table;
+    private String siteTable() {
+        return Table.of(unequalSites)
+                .column("unequal sites", UnequalSites::policy)
+                .column("sites", UnequalSites::sites)
+                .column("of what fits", "%.3f", UnequalSites::meanPlaced)
+                .column("worst site", "%.3f", UnequalSites::worstPlaced)
+                .column("sites < 0.99", each -> percent(each.sitesBelow99Percent(), each.sites()))
+                .column("room kept", UnequalSites::roomKept)
+                .column("of what fits", "%.3f", UnequalSites::meanPlacedWithRoom)
+                .column("losses rebuilt", each -> percent(each.lossesRebuilt(), each.losses()))
+                .column(
+                        "segments rebuilt",
+                        each -> percent(each.segmentsLost() - each.segmentsWithoutPlace(), each.segmentsLost()))
+                .text();
     }
 
-    private Table targetTable() {
-        final Table table = new Table("target", "", "limit", "measured", "");
-        for (final Target each : targets) {
-            final String limit = Double.isNaN(each.limit()) ? "" : digits(each.limit()) + ' ' + each.unit();
-            table.row(
-                    each.figure(),
-                    each.relation().sign(),
-                    limit.strip(),
-                    each.measured() == null ? "" : (digits(each.measured()) + ' ' + each.unit()).strip(),
-                    each.outcome());
-        }
-        return table;
+    private String targetTable() {
+        return Table.of(targets)
+                .column("target", Target::figure)
+                .column("", each -> each.relation().sign())
+                .column("limit", each -> Double.isNaN(each.limit()) ? "" : withUnit(each.limit(), each))
+                .column("measured", each -> each.measured() == null ? "" : withUnit(each.measured(), each))
+                .column("", Target::outcome)
+                .text();
+    }
+
+    private static String withUnit(final double value, final Target target) {
+        return (digits(value) + ' ' + target.unit()).strip();
     }
 
     private static String digits(final double value) {
-        return value == Math.rint(value) || value >= 100 ? figure("%,.0f", value) : figure("%.4g", value);
+        return value == Math.rint(value) || value >= 100 ? format("%,.0f", value) : format("%.4g", value);
     }
 
     private static String percent(final long part, final long whole) {
-        return part == 0 ? "0" : figure("%.3g %%", PERCENT * part / whole);
-    }
-
-    private static String optional(final String format, final @Nullable Double value) {
-        return value == null ? "" : figure(format, value);
-    }
-
-    private static String figure(final String format, final Object value) {
-        return String.format(Locale.ROOT, format, value);
+        return part == 0 ? "0" : format("%.3g %%", PERCENT * part / whole);
     }
 }

@@ -1,8 +1,10 @@
 package io.stowage.bench.recover;
 
+import static io.stowage.bench.output.Numbers.format;
+
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param extentManagers among which the extents were divided.
  * @param results        a row for each scenario.
  */
-public record RecoverReport(int extentManagers, List<Result> results) {
+public record RecoverReport(int extentManagers, List<Result> results) implements Report {
     /**
      * A scenario and how everybody did.
      *
@@ -44,46 +46,44 @@ public record RecoverReport(int extentManagers, List<Result> results) {
         return results.stream().anyMatch(each -> each.mostSlots > each.slots);
     }
 
-    /** For people. */
+    @Override
+    public boolean hasFailed() {
+        return isBroken();
+    }
+
+    @Override
     public String text() {
-        final Table times = new Table(
-                "time / shortest possible",
-                "copies",
-                "shortest",
-                "stowage",
-                "target",
-                "1 em",
-                "1,024 ems",
-                "hdfs",
-                "ozone",
-                "ceph");
-        final Table risks = new Table("copy times until nothing is at risk", "stowage", "hdfs", "ozone", "ceph");
-        for (final Result each : results) {
-            final String name = each.scenario + ": " + each.description;
-            times.row(
-                    name,
-                    each.copies,
-                    figure(each.bound, 1),
-                    figure(each.time.get(RecoverBenchmark.OURS), 3),
-                    figure(each.target, 2),
-                    figure(each.fewManagers, 3),
-                    figure(each.manyManagers, 3),
-                    figure(each.time.get("hdfs"), 3),
-                    figure(each.time.get("ozone"), 3),
-                    figure(each.time.get("ceph"), 3));
-            if (each.atRisk.getOrDefault(RecoverBenchmark.OURS, 0.0) > 0) {
-                risks.row(
-                        name,
-                        figure(each.atRisk.get(RecoverBenchmark.OURS), 2),
-                        figure(each.atRisk.get("hdfs"), 2),
-                        figure(each.atRisk.get("ozone"), 2),
-                        figure(each.atRisk.get("ceph"), 2));
-            }
-        }
-        return times.text() + System.lineSeparator() + System.lineSeparator() + risks.text();
+        final String ours = RecoverBenchmark.OURS;
+        final List<Result> risky = results.stream()
+                .filter(each -> each.atRisk.getOrDefault(ours, 0.0) > 0)
+                .toList();
+        final String times = Table.of(results)
+                .column("time / shortest possible", RecoverReport::title)
+                .column("copies", Result::copies)
+                .column("shortest", "%.1f", Result::bound)
+                .column("stowage", each -> figure(each.time.get(ours), 3))
+                .column("target", "%.2f", Result::target)
+                .column("1 em", "%.3f", Result::fewManagers)
+                .column("1,024 ems", each -> figure(each.manyManagers, 3))
+                .column("hdfs", each -> figure(each.time.get("hdfs"), 3))
+                .column("ozone", each -> figure(each.time.get("ozone"), 3))
+                .column("ceph", each -> figure(each.time.get("ceph"), 3))
+                .text();
+        final String risks = Table.of(risky)
+                .column("copy times until nothing is at risk", RecoverReport::title)
+                .column("stowage", each -> figure(each.atRisk.get(ours), 2))
+                .column("hdfs", each -> figure(each.atRisk.get("hdfs"), 2))
+                .column("ozone", each -> figure(each.atRisk.get("ozone"), 2))
+                .column("ceph", each -> figure(each.atRisk.get("ceph"), 2))
+                .text();
+        return times + "\n\n" + risks;
+    }
+
+    private static String title(final Result result) {
+        return result.scenario + ": " + result.description;
     }
 
     private static String figure(final @Nullable Double value, final int digits) {
-        return value == null ? "-" : String.format(Locale.ROOT, "%." + digits + "f", value);
+        return value == null ? "-" : format("%." + digits + "f", value);
     }
 }

@@ -1,6 +1,9 @@
 package io.stowage.bench.replay;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +14,7 @@ import java.util.Locale;
  * @param rows   of each mix.
  * @param chunks in the fleet.
  */
-public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machine) {
+public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machine) implements Report {
     private static final double SHARE_TARGET = 0.3;
     private static final double RATE_TARGET = 3e6;
 
@@ -31,28 +34,19 @@ public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machi
      */
     public record Row(Mix mix, long commands, double readPerSecond, double replayPerSecond, double share) {}
 
-    /** The report for people. */
+    @Override
     public String text() {
-        final Table table =
-                new Table("journal of", "replay / reading", "replay, M/s", "reading, M/s", "commands", "target");
-        for (final Row each : rows) {
-            table.row(
-                    each.mix().name().toLowerCase(Locale.ROOT),
-                    String.format(Locale.ROOT, "%.2f", each.share()),
-                    String.format(Locale.ROOT, "%.2f", each.replayPerSecond() / 1e6),
-                    String.format(Locale.ROOT, "%.2f", each.readPerSecond() / 1e6),
-                    String.format(Locale.ROOT, "%,d", each.commands()),
-                    each.share() >= SHARE_TARGET && each.replayPerSecond() >= RATE_TARGET ? "met" : "missed");
-        }
-        return table.text()
-                + String.format(
-                        Locale.ROOT,
+        return Table.of(rows)
+                        .column("journal of", each -> each.mix.name().toLowerCase(Locale.ROOT))
+                        .column("replay / reading", "%.2f", Row::share)
+                        .column("replay, M/s", "%.2f", each -> each.replayPerSecond / 1e6)
+                        .column("reading, M/s", "%.2f", each -> each.readPerSecond / 1e6)
+                        .column("commands", "%,d", Row::commands)
+                        .verdict("target", each -> each.share >= SHARE_TARGET && each.replayPerSecond >= RATE_TARGET)
+                        .text()
+                + format(
                         "%nTarget: at least %.0f %% of reading alone, and %.0f million commands a second on one core.%n"
                                 + "%,d chunks, %d rounds, time of the processor; %s%n",
-                        100 * SHARE_TARGET,
-                        RATE_TARGET / 1e6,
-                        chunks,
-                        rounds,
-                        machine.describe());
+                        100 * SHARE_TARGET, RATE_TARGET / 1e6, chunks, rounds, machine.describe());
     }
 }

@@ -1,9 +1,12 @@
 package io.stowage.bench.space;
 
+import static io.stowage.bench.output.Numbers.format;
+import static io.stowage.bench.output.Numbers.verdict;
+
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Memory of an engine at work.
@@ -27,7 +30,8 @@ public record MemoryReport(
         long garbageBytes,
         long residentBytes,
         SnapshotFigures snapshot,
-        Machine machine) {
+        Machine machine)
+        implements Report {
     private static final long TARGET_BYTES = 256L << 20;
     private static final double TARGET_START_MS = 1_000;
 
@@ -44,39 +48,37 @@ public record MemoryReport(
      */
     public record TableRow(String name, long rows, long capacity) {}
 
-    /** The report for people. */
+    @Override
     public String text() {
-        final Table table = new Table("table", "rows", "capacity");
-        for (final TableRow each : tables) {
-            table.row(each.name(), number(each.rows()), number(each.capacity()));
-        }
-        return table.text()
-                + "\n\noff-heap   " + mebibytes(offHeapBytes) + " of at most " + mebibytes(TARGET_BYTES) + ": "
-                + (offHeapBytes <= TARGET_BYTES ? "met" : "missed")
-                + "\nheap       " + mebibytes(heapBytes.getFirst()) + " before and " + mebibytes(heapBytes.getLast())
-                + " after " + number(commands) + " commands"
-                + "\ngarbage    " + number(garbageBytes) + " bytes of the engine's thread over these commands"
-                + "\nresident   " + mebibytes(residentBytes) + ", the JVM and the benchmark included"
-                + "\nsnapshot   " + mebibytes(snapshot.bytes()) + ", published in " + millis(snapshot.publishMs())
-                + "\nstart      " + ratio(snapshot.startMs() / snapshot.readMs()) + " x reading its bytes ("
-                + millis(snapshot.readMs()) + "): " + millis(snapshot.startMs()) + " of less than "
-                + millis(TARGET_START_MS) + ": " + (snapshot.startMs() < TARGET_START_MS ? "met" : "missed") + "\n\n"
-                + number(chunks) + " chunks x " + ems + " extent managers; " + machine.describe() + '\n';
+        return String.join(
+                "\n",
+                Table.of(tables)
+                        .column("table", TableRow::name)
+                        .column("rows", "%,d", TableRow::rows)
+                        .column("capacity", "%,d", TableRow::capacity)
+                        .text(),
+                "",
+                format(
+                        "off-heap   %s of at most %s: %s",
+                        mebibytes(offHeapBytes), mebibytes(TARGET_BYTES), verdict(offHeapBytes <= TARGET_BYTES)),
+                format(
+                        "heap       %s before and %s after %,d commands",
+                        mebibytes(heapBytes.getFirst()), mebibytes(heapBytes.getLast()), commands),
+                format("garbage    %,d bytes of the engine's thread over these commands", garbageBytes),
+                format("resident   %s, the JVM and the benchmark included", mebibytes(residentBytes)),
+                format("snapshot   %s, published in %,.0f ms", mebibytes(snapshot.bytes()), snapshot.publishMs()),
+                format(
+                        "start      %.1f x reading its bytes (%,.0f ms): %,.0f ms of less than %,.0f ms: %s",
+                        snapshot.startMs() / snapshot.readMs(),
+                        snapshot.readMs(),
+                        snapshot.startMs(),
+                        TARGET_START_MS,
+                        verdict(snapshot.startMs() < TARGET_START_MS)),
+                "",
+                format("%,d chunks x %d extent managers; %s%n", chunks, ems, machine.describe()));
     }
 
     private static String mebibytes(final long bytes) {
-        return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
-    }
-
-    private static String millis(final double value) {
-        return String.format(Locale.ROOT, "%,.0f ms", value);
-    }
-
-    private static String ratio(final double value) {
-        return String.format(Locale.ROOT, "%.1f", value);
-    }
-
-    private static String number(final long value) {
-        return String.format(Locale.ROOT, "%,d", value);
+        return format("%,.1f MiB", bytes / (double) (1 << 20));
     }
 }

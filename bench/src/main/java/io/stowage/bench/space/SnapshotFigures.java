@@ -1,6 +1,7 @@
 package io.stowage.bench.space;
 
 import io.stowage.bench.BenchException;
+import io.stowage.bench.output.Numbers;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.snapshot.SnapshotFile;
@@ -8,7 +9,6 @@ import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.agrona.IoUtil;
 
 /**
@@ -57,15 +57,10 @@ public record SnapshotFigures(long bytes, double publishMs, double readMs, doubl
                 }
             }
         }
-        return new SnapshotFigures(bytes, median(published), median(read), median(started));
+        return new SnapshotFigures(bytes, Numbers.median(published), Numbers.median(read), Numbers.median(started));
     }
 
     private static double millisSince(final long beganNs) {
         return (System.nanoTime() - beganNs) / 1e6;
-    }
-
-    private static double median(final double[] times) {
-        Arrays.sort(times);
-        return times[TURNS / 2];
     }
 }

@@ -1,16 +1,16 @@
 package io.stowage.bench.space;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.micro.CpuShareProfiler;
 import io.stowage.bench.micro.MicroBenchmarks;
 import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
 /** Runs the benchmarks of this package under JMH and compares the sizes. */
@@ -73,30 +73,22 @@ public final class SpaceBenchmarks {
                 if (index++ % sizes.size() != turn) {
                     continue;
                 }
-                final double share = secondary(iteration, CpuShareProfiler.SHARE);
+                final double share = MicroBenchmarks.secondary(iteration.getSecondaryResults(), CpuShareProfiler.SHARE)
+                        .getScore();
                 cpuNs.add(iteration.getPrimaryResult().getScore() * Math.min(1, share) / perOperation);
-                bytes.add(secondary(iteration, MicroBenchmarks.GARBAGE) / perOperation);
+                bytes.add(MicroBenchmarks.secondary(iteration.getSecondaryResults(), MicroBenchmarks.GARBAGE)
+                                .getScore()
+                        / perOperation);
                 operations = Math.min(operations, iteration.getMetadata().getAllOps() * perOperation);
             }
         }
-        return new SpaceResult(operation, touch, chunks, median(cpuNs), smallest(cpuNs), median(bytes), operations);
-    }
-
-    private static double secondary(final IterationResult iteration, final String figure) {
-        final Result<?> result = iteration.getSecondaryResults().get(figure);
-        if (result == null) {
-            throw new BenchException("JMH reports no " + figure + "; use a JVM that counts what a thread allocates");
-        }
-        return result.getScore();
-    }
-
-    private static double median(final List<Double> values) {
-        final double[] sorted =
-                values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-        return sorted[sorted.length / 2];
-    }
-
-    private static double smallest(final List<Double> values) {
-        return values.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
+        return new SpaceResult(
+                operation,
+                touch,
+                chunks,
+                Numbers.median(cpuNs, Double::doubleValue),
+                Collections.min(cpuNs),
+                Numbers.median(bytes, Double::doubleValue),
+                operations);
     }
 }

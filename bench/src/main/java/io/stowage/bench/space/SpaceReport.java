@@ -1,13 +1,15 @@
 package io.stowage.bench.space;
 
+import static io.stowage.bench.output.Numbers.format;
+
 import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.micro.MicroResult;
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
@@ -18,7 +20,8 @@ import java.util.function.Predicate;
  * @param options how it was measured.
  */
 public record SpaceReport(
-        List<SpaceResult> results, List<Ratio> ratios, List<TableSizes> sizes, MicroOptions options, Machine machine) {
+        List<SpaceResult> results, List<Ratio> ratios, List<TableSizes> sizes, MicroOptions options, Machine machine)
+        implements Report {
     /** The ratio that is aimed at where the same chunks are touched. */
     static final double TARGET = 1.3;
 
@@ -69,50 +72,40 @@ public record SpaceReport(
 
     /** Whether any operation makes garbage: true from a byte an operation on, if they make more in an iteration than JMH itself may. */
     public boolean makesGarbage() {
-        return results.stream()
-                .anyMatch(each -> !(each.bytesPerOp() < MicroResult.GARBAGE_LIMIT_BYTES)
-                        && !(each.bytesPerOp() * each.operations() < MicroResult.HARNESS_BYTES));
+        return results.stream().anyMatch(each -> MicroResult.isGarbage(each.bytesPerOp(), each.operations()));
     }
 
-    /** The report for people. */
+    @Override
+    public boolean hasFailed() {
+        return makesGarbage();
+    }
+
+    @Override
     public String text() {
         final TableSizes small = sizes.getFirst();
         final TableSizes large = sizes.getLast();
-        final Table table = new Table(
-                "operation",
-                "touched",
-                "cpu ns at " + small.chunks(),
-                "at " + large.chunks(),
-                "ratio",
-                "best ns at " + small.chunks(),
-                "at " + large.chunks(),
-                "ratio",
-                "B/op");
-        for (final Ratio each : ratios) {
-            table.row(
-                    each.operation().equals(SpaceBenchmarks.REPORT) ? "report, a row" : each.operation(),
-                    each.touch() == Touch.SAME ? "the same " + Touch.SAME_CHUNKS : "all",
-                    figure("%.1f", each.small().cpuNs()),
-                    figure("%.1f", each.large().cpuNs()),
-                    figure("%.2f", each.ratio()),
-                    figure("%.1f", each.small().bestCpuNs()),
-                    figure("%.1f", each.large().bestCpuNs()),
-                    figure("%.2f", each.bestRatio()),
-                    figure("%.3f", each.large().bytesPerOp()));
-        }
-        return table.text()
+        final String table = Table.of(ratios)
+                .column(
+                        "operation",
+                        each -> each.operation.equals(SpaceBenchmarks.REPORT) ? "report, a row" : each.operation)
+                .column("touched", each -> each.touch == Touch.SAME ? "the same " + Touch.SAME_CHUNKS : "all")
+                .column("cpu ns at " + small.chunks(), "%.1f", each -> each.small.cpuNs())
+                .column("at " + large.chunks(), "%.1f", each -> each.large.cpuNs())
+                .column("ratio", "%.2f", Ratio::ratio)
+                .column("best ns at " + small.chunks(), "%.1f", each -> each.small.bestCpuNs())
+                .column("at " + large.chunks(), "%.1f", each -> each.large.bestCpuNs())
+                .column("ratio", "%.2f", Ratio::bestRatio)
+                .column("B/op", "%.3f", each -> each.large.bytesPerOp())
+                .text();
+        return table
                 + "\n\nTarget: a ratio of " + TARGET + " where the same " + Touch.SAME_CHUNKS
                 + " chunks are touched. Where all are, the large cluster's tables are in no cache:\n"
                 + describe(small) + ", " + describe(large) + ".\n" + machine.describe() + '\n';
     }
 
     private static String describe(final TableSizes size) {
-        return figure("%,d", size.chunks()) + " chunks x " + SpaceFixture.EMS + " extent managers have "
-                + figure("%,d", size.spaceRows()) + " rows, all tables together "
-                + figure("%,d", size.offHeapBytes() >> 20) + " MiB";
-    }
-
-    private static String figure(final String format, final Object value) {
-        return String.format(Locale.ROOT, format, value);
+        return format(
+                "%,d chunks x %d extent managers have %,d rows, all tables together %,d MiB",
+                size.chunks(), SpaceFixture.EMS, size.spaceRows(), size.offHeapBytes() >> 20);
     }
 }

@@ -1,8 +1,7 @@
 package io.stowage.bench.placement.figure;
 
-import java.util.Arrays;
+import io.stowage.bench.output.Numbers;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,31 +58,15 @@ public record Timing(
                 first.fullPercent,
                 turns.stream().mapToLong(Timing::decisions).sum(),
                 turns.stream().mapToLong(Timing::failures).sum(),
-                median(batches, Double::doubleValue),
+                Numbers.median(batches, Double::doubleValue),
                 turns.stream().mapToDouble(Timing::minNsPerDecision).min().orElseThrow(),
-                median(turns, Timing::cpuNsPerDecision),
-                median(turns, Timing::bytesPerDecision),
+                Numbers.median(turns, Timing::cpuNsPerDecision),
+                Numbers.median(turns, Timing::bytesPerDecision),
                 batches);
     }
 
     /** Whether most of the decisions failed, so that the time is that of refusing: true: no time of decisions. */
     public boolean isFailing() {
         return failures * 2 > decisions;
-    }
-
-    /**
-     * The middle of some figures.
-     *
-     * @param figures in any order, at least one.
-     * @return the upper one of the two where their number is even.
-     */
-    public static double median(final double... figures) {
-        final double[] sorted = figures.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
-    }
-
-    private static <T> double median(final List<T> all, final ToDoubleFunction<T> figure) {
-        return median(all.stream().mapToDouble(figure).toArray());
     }
 }

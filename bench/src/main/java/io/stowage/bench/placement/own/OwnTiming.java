@@ -1,6 +1,7 @@
 package io.stowage.bench.placement.own;
 
 import com.sun.management.ThreadMXBean;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.figure.Timing;
@@ -98,9 +99,9 @@ final class OwnTiming {
                 fullPercent,
                 measured,
                 failures,
-                Timing.median(nsPerDecision),
+                Numbers.median(nsPerDecision),
                 Arrays.stream(nsPerDecision).min().orElseThrow(),
-                Timing.median(cpuNsPerDecision),
+                Numbers.median(cpuNsPerDecision),
                 Arrays.stream(bytesPerDecision).min().orElseThrow(),
                 Arrays.stream(nsPerDecision).boxed().toList());
     }

@@ -1,6 +1,7 @@
 package io.stowage.bench.placement.peer;
 
 import io.stowage.bench.BenchException;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Timing;
@@ -85,9 +86,9 @@ public final class Crush implements Contestant {
                 fullPercent,
                 (long) objects * made,
                 failures,
-                Timing.median(ns),
+                Numbers.median(ns),
                 Arrays.stream(ns).min().orElseThrow(),
-                Timing.median(cpuNs),
+                Numbers.median(cpuNs),
                 Timing.UNSEEN,
                 Arrays.stream(ns).boxed().toList());
     }
