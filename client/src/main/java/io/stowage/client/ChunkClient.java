@@ -48,9 +48,10 @@ public final class ChunkClient implements Agent, AutoCloseable {
         this.known = known;
         directory = context.directory;
         protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
-        if (known != null) {
+        if (known != null || directory != null) {
             protocol.register();
-            if (known.port() != registration.port() || !known.ip().equals(registration.ip())) {
+            if (known != null
+                    && (known.port() != registration.port() || !known.ip().equals(registration.ip()))) {
                 protocol.insistOnId();
             }
         }

@@ -2,6 +2,7 @@ package io.stowage.engine.topology;
 
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
@@ -20,7 +21,6 @@ public final class Renumbering {
     private final ChunkTable chunks;
     private final Topology topology;
 
-    /** Ties the tables together. */
     public Renumbering(
             final ClusterTable cluster,
             final ConfigTable config,
@@ -57,11 +57,22 @@ public final class Renumbering {
         if (there != RowTable.NONE) {
             // Its address is taken: it has the one that became free until it tells its own.
             nodes.ip(there, nodes.ipHigh(node), nodes.ipLow(node));
+            voidClaims(there);
         }
         nodes.ip(node, ipHigh, ipLow);
+        voidClaims(node);
         cluster.raiseNodeMapVersion();
         topology.changed(command);
         return true;
+    }
+
+    /** Daemons have claimed their chunks for the address that they told, and may still run there. */
+    private void voidClaims(final int node) {
+        for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
+            if (chunks.claim(chunk) != Claim.ANYBODY) {
+                chunks.claim(chunk, Claim.NOBODY);
+            }
+        }
     }
 
     private boolean isCalled(final int node, final PlaceNames names) {
