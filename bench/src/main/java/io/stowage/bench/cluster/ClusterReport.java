@@ -7,6 +7,7 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,10 +77,16 @@ public record ClusterReport(
      */
     public record Stall(int snapshots, int chunks, long spaceRows, long aloneNs, long medianNs, long longestNs) {
         private String text() {
-            return format(
+            return String.format(
+                    Locale.ROOT,
                     "a command waits at most %s ms (median of %d: %s ms) while the members save %,d chunks with %,d space rows,"
                             + " and %s ms without%n%n",
-                    millis(longestNs), snapshots, millis(medianNs), chunks, spaceRows, millis(aloneNs));
+                    millis(longestNs),
+                    snapshots,
+                    millis(medianNs),
+                    chunks,
+                    spaceRows,
+                    millis(aloneNs));
         }
     }
 

@@ -6,6 +6,7 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -86,18 +87,27 @@ public record EnduranceReport(
                 .text();
         final String answers = results.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(each -> format("%s %,d", each.getKey(), each.getValue()))
+                .map(each -> String.format(Locale.ROOT, "%s %,d", each.getKey(), each.getValue()))
                 .collect(Collectors.joining(", "));
         return String.join(
                 "\n",
-                format("commands          %,d, and %,d queries in between", commands, queries),
-                format(
+                String.format(Locale.ROOT, "commands          %,d, and %,d queries in between", commands, queries),
+                String.format(
+                        Locale.ROOT,
                         "time              %.0f ns a command on the processor, %.0f ns by the clock, generator included",
-                        nsPerCommand, wallNsPerCommand),
-                format("off-heap          %,d bytes at the start, %,d at the end", offHeapBytesStart, offHeapBytesEnd),
-                format(
+                        nsPerCommand,
+                        wallNsPerCommand),
+                String.format(
+                        Locale.ROOT,
+                        "off-heap          %,d bytes at the start, %,d at the end",
+                        offHeapBytesStart,
+                        offHeapBytesEnd),
+                String.format(
+                        Locale.ROOT,
                         "garbage           %,d bytes after the first %,d commands: %.6f a command",
-                        garbageBytes, warmUpCommands, bytesPerCommand),
+                        garbageBytes,
+                        warmUpCommands,
+                        bytesPerCommand),
                 "answers           " + answers,
                 format("events            %,d", events),
                 "sums              " + (verified ? "agree with their rows" : "DO NOT AGREE"),

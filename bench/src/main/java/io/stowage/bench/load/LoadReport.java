@@ -6,6 +6,7 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +156,11 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
     }
 
     private String garbageText() {
-        return format("the server's thread allocated %,d bytes over %,d commands", garbage.bytes(), garbage.commands());
+        return String.format(
+                Locale.ROOT,
+                "the server's thread allocated %,d bytes over %,d commands",
+                garbage.bytes(),
+                garbage.commands());
     }
 
     private String conditions() {

@@ -1,12 +1,12 @@
 package io.stowage.bench.load;
 
-import static io.stowage.bench.output.Numbers.format;
 import static io.stowage.bench.output.Numbers.verdict;
 
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a server under load notices of its snapshots.
@@ -67,10 +67,14 @@ public record SnapshotReport(
                 .text();
         final double longest = phases.getLast().longestPauseMs();
         return table
-                + format(
+                + String.format(
+                        Locale.ROOT,
                         "%n%nlongest pause while a snapshot is made: %.1f ms of at most %.0f: %s%n",
-                        longest, TARGET_MS, verdict(longest <= TARGET_MS))
-                + format(
+                        longest,
+                        TARGET_MS,
+                        verdict(longest <= TARGET_MS))
+                + String.format(
+                        Locale.ROOT,
                         "%d snapshots of %.1f MiB, each made in %,.0f ms; %,d chunks x %d extent managers, %,d space rows;"
                                 + " %,d commands/s; three threads: loop with media driver, client, snapshot%n",
                         options.rounds(),

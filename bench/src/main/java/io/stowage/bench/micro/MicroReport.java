@@ -1,11 +1,10 @@
 package io.stowage.bench.micro;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * All rows of a run.
@@ -56,9 +55,11 @@ public record MicroReport(
                 .append('\n');
         for (final MicroResult each : results) {
             if (each.makesGarbage()) {
-                text.append(format(
+                text.append(String.format(
+                        Locale.ROOT,
                         "FAILED: %s makes %.1f bytes of garbage an operation; the hot path must make none\n",
-                        each.benchmark(), each.bytesPerOp()));
+                        each.benchmark(),
+                        each.bytesPerOp()));
             }
         }
         return text.toString();

@@ -1,10 +1,9 @@
 package io.stowage.bench.network;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a run of the benchmark showed.
@@ -39,12 +38,16 @@ public record NetworkReport(int nodes, int chunks, List<Result> results, double 
     @Override
     public String text() {
         return Table.of(results)
-                        .column(format("%,d nodes, %,d chunks", nodes, chunks), Result::description)
+                        .column(String.format(Locale.ROOT, "%,d nodes, %,d chunks", nodes, chunks), Result::description)
                         .column("healthy ones isolated", Result::wronglyIsolated)
                         .column("poor ones", Result::sick)
                         .column("found", Result::found)
                         .column("periods", each -> each.sick == 0 ? "-" : each.periods)
                         .text()
-                + format("%n%na period takes %.2f ms of the engine, a tick without one %.2f ms", judgeMs, tickMs);
+                + String.format(
+                        Locale.ROOT,
+                        "%n%na period takes %.2f ms of the engine, a tick without one %.2f ms",
+                        judgeMs,
+                        tickMs);
     }
 }

@@ -9,9 +9,9 @@ import java.util.function.ToDoubleFunction;
 public final class Numbers {
     private Numbers() {}
 
-    /** As {@link String#format}. */
-    public static String format(final String format, final Object... values) {
-        return String.format(Locale.ROOT, format, values);
+    /** One figure, in a format of {@link String#format}. */
+    public static String format(final String format, final Object value) {
+        return String.format(Locale.ROOT, format, value);
     }
 
     /** The word for a target. */

@@ -11,6 +11,7 @@ import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
 import io.stowage.bench.placement.own.Ask;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a run showed.
@@ -76,9 +77,11 @@ public record PlacementReport(
                 .append(targetTable())
                 .append("\n\n")
                 .append(feasibility.clusters())
-                .append(format(
+                .append(String.format(
+                        Locale.ROOT,
                         " clusters of any fill got %,d requests of any shape and refused %,d of them.%n",
-                        feasibility.requests(), feasibility.refused()));
+                        feasibility.requests(),
+                        feasibility.refused()));
         notes.forEach(note -> text.append("note: ").append(note).append('\n'));
         return text.append(machine.describe()).append('\n').toString();
     }

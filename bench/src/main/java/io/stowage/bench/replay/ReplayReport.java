@@ -1,7 +1,5 @@
 package io.stowage.bench.replay;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
@@ -44,9 +42,14 @@ public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machi
                         .column("commands", "%,d", Row::commands)
                         .verdict("target", each -> each.share >= SHARE_TARGET && each.replayPerSecond >= RATE_TARGET)
                         .text()
-                + format(
+                + String.format(
+                        Locale.ROOT,
                         "%nTarget: at least %.0f %% of reading alone, and %.0f million commands a second on one core.%n"
                                 + "%,d chunks, %d rounds, time of the processor; %s%n",
-                        100 * SHARE_TARGET, RATE_TARGET / 1e6, chunks, rounds, machine.describe());
+                        100 * SHARE_TARGET,
+                        RATE_TARGET / 1e6,
+                        chunks,
+                        rounds,
+                        machine.describe());
     }
 }

@@ -7,6 +7,7 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Memory of an engine at work.
@@ -58,16 +59,27 @@ public record MemoryReport(
                         .column("capacity", "%,d", TableRow::capacity)
                         .text(),
                 "",
-                format(
+                String.format(
+                        Locale.ROOT,
                         "off-heap   %s of at most %s: %s",
-                        mebibytes(offHeapBytes), mebibytes(TARGET_BYTES), verdict(offHeapBytes <= TARGET_BYTES)),
-                format(
+                        mebibytes(offHeapBytes),
+                        mebibytes(TARGET_BYTES),
+                        verdict(offHeapBytes <= TARGET_BYTES)),
+                String.format(
+                        Locale.ROOT,
                         "heap       %s before and %s after %,d commands",
-                        mebibytes(heapBytes.getFirst()), mebibytes(heapBytes.getLast()), commands),
+                        mebibytes(heapBytes.getFirst()),
+                        mebibytes(heapBytes.getLast()),
+                        commands),
                 format("garbage    %,d bytes of the engine's thread over these commands", garbageBytes),
                 format("resident   %s, the JVM and the benchmark included", mebibytes(residentBytes)),
-                format("snapshot   %s, published in %,.0f ms", mebibytes(snapshot.bytes()), snapshot.publishMs()),
-                format(
+                String.format(
+                        Locale.ROOT,
+                        "snapshot   %s, published in %,.0f ms",
+                        mebibytes(snapshot.bytes()),
+                        snapshot.publishMs()),
+                String.format(
+                        Locale.ROOT,
                         "start      %.1f x reading its bytes (%,.0f ms): %,.0f ms of less than %,.0f ms: %s",
                         snapshot.startMs() / snapshot.readMs(),
                         snapshot.readMs(),
@@ -75,7 +87,7 @@ public record MemoryReport(
                         TARGET_START_MS,
                         verdict(snapshot.startMs() < TARGET_START_MS)),
                 "",
-                format("%,d chunks x %d extent managers; %s%n", chunks, ems, machine.describe()));
+                String.format(Locale.ROOT, "%,d chunks x %d extent managers; %s%n", chunks, ems, machine.describe()));
     }
 
     private static String mebibytes(final long bytes) {

@@ -1,7 +1,5 @@
 package io.stowage.bench.space;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.micro.MicroResult;
 import io.stowage.bench.output.Machine;
@@ -10,6 +8,7 @@ import io.stowage.bench.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
@@ -104,8 +103,12 @@ public record SpaceReport(
     }
 
     private static String describe(final TableSizes size) {
-        return format(
+        return String.format(
+                Locale.ROOT,
                 "%,d chunks x %d extent managers have %,d rows, all tables together %,d MiB",
-                size.chunks(), SpaceFixture.EMS, size.spaceRows(), size.offHeapBytes() >> 20);
+                size.chunks(),
+                SpaceFixture.EMS,
+                size.spaceRows(),
+                size.offHeapBytes() >> 20);
     }
 }

@@ -37,6 +37,7 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SegmentRowsWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.command.Frame;
+import io.stowage.engine.command.Replies;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -56,13 +57,12 @@ import org.agrona.sbe.MessageEncoderFlyweight;
  * <p>Any other message goes the same way with {@link #begin}. Allocates nothing, except for names. Not thread-safe.
  */
 public abstract class Commander {
-    /** Room for a command, and for a reply, bytes. */
-    protected static final int MAX_FRAME_LENGTH = 1 << 20;
 
+    private static final int MAX_COMMAND_LENGTH = 1 << 20;
     private static final int BODY_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_FRAME_LENGTH]);
-    private final UnsafeBuffer reply = new UnsafeBuffer(new byte[MAX_FRAME_LENGTH]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_COMMAND_LENGTH]);
+    private final UnsafeBuffer reply = new UnsafeBuffer(new byte[Replies.MAX_LENGTH]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final CommandHeaderEncoder commandHeader = new CommandHeaderEncoder();
     private final MessageHeaderDecoder replyMessageHeader = new MessageHeaderDecoder().wrap(reply, 0);
