@@ -4,6 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.admin.HostStatus;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
@@ -12,10 +13,9 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,18 +26,21 @@ import org.slf4j.LoggerFactory;
  * @param engine    with the state of the journal; to be closed.
  * @param log       for what comes next.
  * @param batch     that the loop fills.
+ * @param entries   what the host itself has to write next.
+ * @param meter     times the batches of the log.
  * @param clusterId of the directory.
  */
-record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID clusterId) {
+record RecoveredState(
+        Engine engine, CommandLog log, RequestBatch batch, HostEntries entries, LoopMeter meter, UUID clusterId) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
 
-    static RecoveredState open(
-            final StandaloneServer.Context ctx,
-            final Journal journal,
-            final LoopMeter meter,
-            final HostEntries entries,
-            final ReplayProgress progress) {
-        requireNothingLost(ctx, journal);
+    static RecoveredState open(final StandaloneServer.Context ctx, final Journal journal, final HostStatus status) {
+        final ReplayProgress progress = toldProgress(journal, status);
+        final String cut = journal.recovery().message();
+        if (cut != null) {
+            LOGGER.warn("{}", cut);
+        }
+        HostDirectory.requireNothingLost(ctx.directory(), journal);
         final long changed = settleOldLimits(ctx, journal);
         final Engine engine = restore(ctx);
         boolean isOpen = false;
@@ -49,12 +52,13 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                                 + LimitsFile.of(ctx.directory()));
             }
             replay(ctx, journal, engine, progress);
-            requireEmptyForStartAfresh(ctx, engine);
+            HostDirectory.requireSound(ctx, engine);
             final UUID clusterId = clusterOf(ctx, engine);
             final long high = clusterId.getMostSignificantBits();
             final long low = clusterId.getLeastSignificantBits();
-            requireSpace(ctx);
             final JournalAppender appender = journal.appender();
+            final HostEntries entries = new HostEntries();
+            final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
             final CommandLog log =
                     new CommandLog(appender, engine, meter, ctx.journal().minFreeBytes());
             final RequestBatch batch =
@@ -66,13 +70,11 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                     entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
                 }
             }
-            journal.lock().level(engine.level());
-            if (ctx.upgradePolicy() == UpgradePolicy.AUTO && engine.level() < RulesLevel.NEWEST) {
-                journal.lock().level(RulesLevel.NEWEST);
-                entries.addRaiseLevel(batch, RulesLevel.NEWEST);
-            }
+            final RulesUpgrade upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
+            upgrade.markLoaded();
+            final int level = upgrade.raiseAlone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
-            final boolean canRaiseIds = ctx.upgradePolicy() == UpgradePolicy.AUTO || engine.level() >= RulesLevel.V0_3;
+            final boolean canRaiseIds = level >= RulesLevel.V0_3;
             if (isCopy && canRaiseIds) {
                 LOGGER.info(
                         "{} is a copy: chunks that joined since it was made keep their ids, and new ones begin above them",
@@ -96,7 +98,7 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
             }
             LimitsFile.keep(ctx.directory(), ctx.limits());
             isOpen = true;
-            return new RecoveredState(engine, log, batch, clusterId);
+            return new RecoveredState(engine, log, batch, entries, meter, clusterId);
         } finally {
             if (!isOpen) {
                 engine.close();
@@ -118,40 +120,18 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
         if (store.newestPosition() < end) {
             LOGGER.info("the limits have changed: the state at position {} is saved by the old ones first", end);
             new SnapshotMaker(ctx.directory(), before)
-                    .make(ctx.replayProgress())
+                    .make(ReplayProgress.NONE)
                     .warnings()
                     .forEach(LOGGER::warn);
         }
         return end;
     }
 
-    private static void requireNothingLost(final StandaloneServer.Context ctx, final Journal journal) {
-        final String cut = journal.recovery().message();
-        if (cut != null) {
-            LOGGER.warn("{}", cut);
-        }
-        if (journal.lostSinceClose()) {
-            throw new ServerException("the journal in " + ctx.directory() + " ends at position "
-                    + journal.recovery().position()
-                    + " but was longer when it was closed: acknowledged commands are missing; restore its files from a"
-                    + " backup, or remove the file journal.mark there to go on without them");
-        }
-    }
-
-    /** A mapped file that finds no block takes the process down, and the first batch of a run is written before anything is reserved. */
-    private static void requireSpace(final StandaloneServer.Context ctx) {
-        final long free;
-        try {
-            free = Files.getFileStore(ctx.directory()).getUsableSpace();
-        } catch (final IOException e) {
-            throw new ServerException(
-                    "the free space of " + ctx.directory() + " cannot be read (" + e + "); check the file system", e);
-        }
-        if (free < ctx.journal().minFreeBytes()) {
-            throw new ServerException("the disk of " + ctx.directory() + " has " + free + " bytes free, and "
-                    + ctx.journal().minFreeBytes()
-                    + " are needed to start (journal.min-free-bytes): make room and start again; nothing was changed");
-        }
+    private static ReplayProgress toldProgress(final Journal journal, final HostStatus status) {
+        final AtomicLong replayed = new AtomicLong();
+        final long end = journal.recovery().position();
+        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes are");
+        return (entries, position, timestampMs) -> replayed.set(position);
     }
 
     private static Engine restore(final StandaloneServer.Context ctx) {
@@ -181,11 +161,6 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                         TimeUnit.NANOSECONDS.toMillis(ctx.nanoClock().nanoTime() - startNs));
             }
         }
-        if (engine.position() > 0 && !engine.isStarted()) {
-            throw new ServerException("the journal in " + ctx.directory()
-                    + " does not begin with the start of a cluster; it is of another program, or its beginning is missing:"
-                    + " restore it from a backup");
-        }
     }
 
     private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {
@@ -199,25 +174,12 @@ record RecoveredState(Engine engine, CommandLog log, RequestBatch batch, UUID cl
                 : firstNewChunk(ctx, engine);
     }
 
-    private static void requireEmptyForStartAfresh(final StandaloneServer.Context ctx, final Engine engine) {
-        if (engine.isStarted() && ctx.startAfresh().length > 0) {
-            throw new ServerException("the directory " + ctx.directory()
-                    + " has a state already and cannot be started afresh: start the server without that, or choose an empty"
-                    + " directory");
-        }
-    }
-
     private static UUID clusterOf(final StandaloneServer.Context ctx, final Engine engine) {
+        if (engine.isStarted()) {
+            return new UUID(engine.clusterHigh(), engine.clusterLow());
+        }
         final UUID wanted = ctx.clusterId();
-        if (!engine.isStarted()) {
-            return wanted != null ? wanted : newCluster(ctx);
-        }
-        final UUID found = new UUID(engine.clusterHigh(), engine.clusterLow());
-        if (wanted != null && !wanted.equals(found)) {
-            throw new ServerException("the directory " + ctx.directory() + " is of cluster " + found + ", not of "
-                    + wanted + "; choose the directory of that cluster, or correct the configured cluster");
-        }
-        return found;
+        return wanted != null ? wanted : newCluster(ctx);
     }
 
     /** A random UUID, version 4, from the configured source. */

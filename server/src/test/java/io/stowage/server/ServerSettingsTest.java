@@ -24,10 +24,10 @@ class ServerSettingsTest {
                 .isNotEqualTo(MediaContext.defaultAeronDirectoryName(directory.resolve("other")));
         assertThat(ctx.toString())
                 .contains("directory=" + directory)
-                .contains("maxSessions=4096")
+                .contains("session.max-sessions=4096")
                 .contains("secrets=none")
                 .contains("endpoint=localhost:5707")
-                .contains("syncLevel=PROCESS");
+                .contains("journal.sync=PROCESS");
     }
 
     /** So that tools find the server of a directory by whatever path it was named. */
@@ -73,6 +73,16 @@ class ServerSettingsTest {
         final StandaloneServer.Context term = context();
         term.sessions().responseTermBufferLength(1_000_000);
         assertRefused(term, "responseTermBufferLength must be a power of two from 64 KiB to 1 GiB: 1000000");
+    }
+
+    @Test
+    void shouldLeaveTheDirectoryUntouchedWhereASettingOfTheJournalIsWrong() {
+        final StandaloneServer.Context ctx = context().endpoint("");
+        ctx.journal().blockBytes(3 << 20);
+
+        assertThatThrownBy(() -> StandaloneServer.launch(ctx))
+                .hasMessage("blockBytes must be a power of two of at least 65536: 3145728");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
