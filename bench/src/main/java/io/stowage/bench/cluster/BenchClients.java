@@ -11,7 +11,6 @@ import io.stowage.bench.load.ReportingManagers;
 import io.stowage.bench.load.SessionCommander;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.config.Key;
@@ -58,8 +57,8 @@ final class BenchClients implements AutoCloseable {
     /** Registers and fills a fleet, and gives back the ids of its chunks. */
     int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
-            return Fleet.build(
-                    shape, frames(Role.OPERATOR, 0), new SessionCommander(operator, idle.create()), FILL_SHARE);
+            return new Fleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
+                    .build(shape, FILL_SHARE);
         }
     }
 
@@ -81,10 +80,7 @@ final class BenchClients implements AutoCloseable {
 
     /** Frames numbered from 1, whatever the sessions number themselves. */
     static Frames frames(final Role role, final int sender) {
-        return new Frames(new CommandIdentity(role, sender, 1)
-                .cluster(
-                        BenchedCluster.CLUSTER.getMostSignificantBits(),
-                        BenchedCluster.CLUSTER.getLeastSignificantBits()));
+        return new Frames(BenchedCluster.CLUSTER, role, sender);
     }
 
     @Override

@@ -3,13 +3,11 @@ package io.stowage.bench.load;
 import io.aeron.Aeron;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Commander;
 import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
@@ -86,8 +84,8 @@ final class LoadedServer implements AutoCloseable {
     /** Registers and fills the fleet over a session of an operator, and gives back the chunks' ids. The server must have its turn. */
     int[] build(final Aeron aeron, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
-            final Commander commander = new SessionCommander(operator, idle.create());
-            return Fleet.build(shape, frames(Role.OPERATOR, 0), commander, FILL_SHARE);
+            return new Fleet(new SessionCommander(operator, server.clusterId(), idle.create()))
+                    .build(shape, FILL_SHARE);
         }
     }
 
@@ -96,12 +94,18 @@ final class LoadedServer implements AutoCloseable {
         return StowageClient.connect(session(aeron, Role.EXTENT_MANAGER, Fleet.MEASURED_EM));
     }
 
-    /** Frames numbered from 1, whatever the sessions number themselves. */
-    Frames frames(final Role role, final int sender) {
-        return new Frames(new CommandIdentity(role, sender, 1)
-                .cluster(
-                        server.clusterId().getMostSignificantBits(),
-                        server.clusterId().getLeastSignificantBits()));
+    /** The commands of the extent manager that is measured, over a link; the check fails where the other end has. */
+    Traffic traffic(final Link link, final Runnable healthCheck) {
+        return new Traffic(
+                link,
+                new Frames(server.clusterId(), Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
+                idle.create(),
+                healthCheck);
+    }
+
+    /** An Aeron client of this server. */
+    Aeron connectAeron() {
+        return connectAeron(context().media().aeronDirectoryName());
     }
 
     /** An Aeron client whose conductor is invoked by whoever polls. */
