@@ -34,9 +34,10 @@ class ModuleRulesTest {
     @CsvSource({
         "codecs, engine client server sim tools probe",
         "probe,  codecs engine client server sim tools",
-        "engine, client server sim tools probe",
+        "model,  engine client server sim tools probe",
+        "engine, model client server sim tools probe",
         "client, engine server sim tools probe",
-        "server, client sim tools",
+        "server, model client sim tools",
         "sim,    server tools probe",
     })
     void shouldUseOnlyWhatIsBelow(final String module, final String above) {

@@ -1,5 +1,7 @@
 package io.stowage.engine.placement;
 
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Place;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,22 +15,19 @@ import java.util.function.ToIntFunction;
 record BestSpread(long zones, long racks, long bricks) {
     /** What new segments reach beside those placed. */
     static BestSpread reachable(
-            final TwinCluster cluster,
-            final List<TwinChunk> candidates,
-            final List<Integer> placed,
-            final int segments) {
+            final TwinCluster cluster, final List<Chunk> candidates, final List<Integer> placed, final int segments) {
         return new BestSpread(
-                reachable(cluster, candidates, placed, segments, TwinPlace::zone),
-                reachable(cluster, candidates, placed, segments, TwinPlace::rack),
-                reachable(cluster, candidates, placed, segments, TwinPlace::brick));
+                reachable(cluster, candidates, placed, segments, Place::zone),
+                reachable(cluster, candidates, placed, segments, Place::rack),
+                reachable(cluster, candidates, placed, segments, Place::brick));
     }
 
     private static long reachable(
             final TwinCluster cluster,
-            final List<TwinChunk> candidates,
+            final List<Chunk> candidates,
             final List<Integer> placed,
             final int segments,
-            final ToIntFunction<TwinPlace> domain) {
+            final ToIntFunction<Place> domain) {
         final Set<Integer> used = domains(cluster, placed, domain);
         final long fresh = candidates.stream()
                 .map(chunk -> domain.applyAsInt(chunk.place()))
@@ -41,13 +40,13 @@ record BestSpread(long zones, long racks, long bricks) {
     /** What an extent has reached. */
     static BestSpread of(final TwinCluster cluster, final List<Integer> placed) {
         return new BestSpread(
-                domains(cluster, placed, TwinPlace::zone).size(),
-                domains(cluster, placed, TwinPlace::rack).size(),
-                domains(cluster, placed, TwinPlace::brick).size());
+                domains(cluster, placed, Place::zone).size(),
+                domains(cluster, placed, Place::rack).size(),
+                domains(cluster, placed, Place::brick).size());
     }
 
     private static Set<Integer> domains(
-            final TwinCluster cluster, final List<Integer> placed, final ToIntFunction<TwinPlace> domain) {
+            final TwinCluster cluster, final List<Integer> placed, final ToIntFunction<Place> domain) {
         final Set<Integer> domains = new HashSet<>();
         placed.forEach(id -> domains.add(domain.applyAsInt(cluster.chunk(id).place())));
         return domains;

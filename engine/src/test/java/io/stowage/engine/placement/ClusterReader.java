@@ -1,7 +1,12 @@
 package io.stowage.engine.placement;
 
 import io.stowage.codecs.*;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Place;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.Space;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +16,7 @@ import java.util.TreeMap;
 /** Reads a cluster as the engine shows it when it is asked; what it shows of space has a twin of its own. */
 final class ClusterReader {
     private final PlacementWire wire;
-    private final Map<Integer, TwinPlace> places = new HashMap<>();
+    private final Map<Integer, Place> places = new HashMap<>();
     private final List<Integer> zones = new ArrayList<>();
 
     ClusterReader(final PlacementWire wire) {
@@ -20,8 +25,8 @@ final class ClusterReader {
     }
 
     TwinCluster read() {
-        final Map<Integer, TwinSpace[]> spaces = spaces();
-        final SequencedMap<Integer, TwinChunk> chunks = new TreeMap<>();
+        final Map<Integer, Space[]> spaces = spaces();
+        final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
         wire.query(buffer -> {
             final ChunksQueryEncoder encoder = new ChunksQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
             wire.fill(encoder.header(), Role.OPERATOR, 0);
@@ -31,43 +36,44 @@ final class ClusterReader {
                 .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
                 .rows()) {
             final int id = (int) row.chunk();
-            final TwinSpace[] space = spaces.getOrDefault(id, new TwinSpace[] {TwinSpace.NONE, TwinSpace.NONE});
+            final Space[] space = spaces.getOrDefault(id, new Space[] {Space.NONE, Space.NONE});
             chunks.put(
                     id,
-                    new TwinChunk(
+                    new Chunk(
                             id,
                             (int) row.pool(),
                             places.get((int) row.node()),
                             row.adminState(),
                             row.health(),
                             row.isolation(),
+                            (int) row.running(),
                             space[0],
                             space[1]));
         }
         return new TwinCluster(settings(), chunks, zones, Map.copyOf(wire.widths));
     }
 
-    TwinSettings settings() {
+    Settings settings() {
         wire.query(buffer -> {
             final ConfigQueryEncoder encoder = new ConfigQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
             wire.fill(encoder.header(), Role.OPERATOR, 0);
             return encoder.encodedLength();
         });
-        final Map<Integer, Long> values = new HashMap<>();
+        final Map<ConfigKey, Long> values = new EnumMap<>(ConfigKey.class);
         new ConfigReplyDecoder()
                 .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
                 .rows()
-                .forEach(row -> values.put(row.keyRaw(), row.value()));
-        return new TwinSettings(values);
+                .forEach(row -> values.put(row.key(), row.value()));
+        return new Settings(values);
     }
 
-    private Map<Integer, TwinSpace[]> spaces() {
+    private Map<Integer, Space[]> spaces() {
         wire.query(buffer -> {
             final SpaceQueryEncoder encoder = new SpaceQueryEncoder().wrapAndApplyHeader(buffer, 0, wire.header);
             wire.fill(encoder.header(), Role.OPERATOR, 0);
             return encoder.chunk(0).after(0).pageSize(0).encodedLength();
         });
-        final Map<Integer, TwinSpace[]> spaces = new HashMap<>();
+        final Map<Integer, Space[]> spaces = new HashMap<>();
         for (final SpaceReplyDecoder.RowsDecoder row : new SpaceReplyDecoder()
                 .wrapAndApplyHeader(wire.reply, 0, wire.headerDecoder)
                 .rows()) {
@@ -85,9 +91,15 @@ final class ClusterReader {
                     + row.thinNominal()
                     + row.thinPending()
                     + row.thinRx();
-            spaces.computeIfAbsent((int) row.chunk(), absent -> new TwinSpace[] {TwinSpace.NONE, TwinSpace.NONE})[
+            spaces.computeIfAbsent((int) row.chunk(), absent -> new Space[] {Space.NONE, Space.NONE})[
                             row.tier().value()] =
-                    new TwinSpace(row.total() > 0, row.capacity(), row.allocated(), prioritized, nominal);
+                    new Space(
+                            row.total() > 0,
+                            row.capacity(),
+                            row.allocated(),
+                            prioritized,
+                            nominal,
+                            row.thickRx() + row.thinRx());
         }
         return spaces;
     }
@@ -119,7 +131,7 @@ final class ClusterReader {
             final int zone = domains.get(List.of(DomainLevel.ZONE, 0, row.zone()));
             final int rack = domains.get(List.of(DomainLevel.RACK, zone, row.rack()));
             final int brick = domains.getOrDefault(List.of(DomainLevel.BRICK, rack, row.brick()), 0);
-            places.put((int) row.node(), TwinPlace.of(zone, rack, brick, (int) row.node()));
+            places.put((int) row.node(), Place.of(zone, rack, brick, (int) row.node()));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.stowage.engine.placement;
 
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.HardRules;
+import io.stowage.model.placement.PreferenceRules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,8 +24,8 @@ final class ExtentJudge {
     /** The state behind the extent. */
     TwinCluster place(final List<Integer> picks) {
         // Strict spread shows a chunk only once its turn has come.
-        final HardRules loose = new HardRules(cluster, request.with(request.partial(), false));
-        final List<TwinChunk> candidates = roomiest(loose.feasible(placed));
+        final HardRules loose = cluster.hardRules(request.with(request.partial(), false));
+        final List<Chunk> candidates = rules().roomy(loose.feasible(placed));
         final PreferenceRules.Room room =
                 candidates.isEmpty() ? PreferenceRules.Room.LESS : rules().room(candidates.getFirst());
         final BestSpread reachable = BestSpread.reachable(cluster, candidates, placed, picks.size());
@@ -31,30 +34,24 @@ final class ExtentJudge {
                 return cluster;
             }
             placed.add(pick);
-            cluster = cluster.with(pick, request.spaceClass(), request.segmentBytes(cluster.settings()));
+            cluster = cluster.with(pick, request);
         }
         final BestSpread reached = BestSpread.of(cluster, placed);
-        if (oneRoom && request.preferredZone() == 0 && !request.isPrioritized() && !reached.equals(reachable)) {
+        if (oneRoom
+                && request.preferredZone() == 0
+                && !request.kind().hasPrioritizedLimit()
+                && !reached.equals(reachable)) {
             report(Finding.Rule.SPREAD, "%s reach %s of %s".formatted(picks, reached, reachable));
         }
-        if (new RebuildHeadroom(cluster, request).isEatenBy(0)) {
+        if (new FormerHeadroomRules(cluster, request).isEatenBy(0)) {
             report(Finding.Rule.HEADROOM, "%s eat the rebuild headroom".formatted(picks));
         }
         return cluster;
     }
 
-    private List<TwinChunk> roomiest(final List<TwinChunk> feasible) {
-        final PreferenceRules rules = rules();
-        final PreferenceRules.Room best = feasible.stream()
-                .map(rules::room)
-                .min(PreferenceRules.Room::compareTo)
-                .orElse(PreferenceRules.Room.LESS);
-        return feasible.stream().filter(chunk -> rules.room(chunk) == best).toList();
-    }
-
     /** False if the pick breaks a hard rule, behind which nothing can be said any more. */
     private boolean judge(final int pick, final PreferenceRules.Room room) {
-        final List<TwinChunk> feasible = new HardRules(cluster, request).feasible(placed);
+        final List<Chunk> feasible = cluster.hardRules(request).feasible(placed);
         if (feasible.stream().noneMatch(chunk -> chunk.id() == pick)) {
             report(Finding.Rule.HARD, "%d beside %s; feasible: %s".formatted(pick, placed, ids(feasible)));
             return false;
@@ -64,9 +61,9 @@ final class ExtentJudge {
         return true;
     }
 
-    private List<Finding> preferences(final int pick, final List<TwinChunk> feasible) {
+    private List<Finding> preferences(final int pick, final List<Chunk> feasible) {
         final PreferenceRules rules = rules();
-        final List<TwinChunk> best = rules.best(feasible);
+        final List<Chunk> best = rules.best(feasible);
         final List<Integer> group = ids(best);
         final List<Integer> roomiest = ids(rules.roomiest(best));
         if (rules.mustTakePreferred(best)) {
@@ -83,14 +80,14 @@ final class ExtentJudge {
     }
 
     private PreferenceRules rules() {
-        return new PreferenceRules(cluster, request, List.copyOf(placed));
+        return cluster.preferences(request, placed);
     }
 
     private void report(final Finding.Rule rule, final String text) {
         findings.add(new Finding(rule, text));
     }
 
-    private static List<Integer> ids(final List<TwinChunk> chunks) {
-        return chunks.stream().map(TwinChunk::id).toList();
+    private static List<Integer> ids(final List<Chunk> chunks) {
+        return chunks.stream().map(Chunk::id).toList();
     }
 }

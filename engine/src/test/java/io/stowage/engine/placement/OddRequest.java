@@ -1,5 +1,6 @@
 package io.stowage.engine.placement;
 
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Purpose;
 import io.stowage.engine.state.SpaceClass;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class OddRequest {
 
     /** Mostly by name; sometimes a part of an extent, sometimes more than one. */
     private long segmentBytes() {
-        final long extent = cluster.settings().value(TwinSettings.EXTENT_BYTES);
+        final long extent = cluster.settings().value(ConfigKey.EXTENT_BYTES);
         return switch (random.nextInt(8)) {
             case 0 -> extent / 4;
             case 1 -> extent * 3 / 2;

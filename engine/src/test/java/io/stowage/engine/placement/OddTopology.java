@@ -122,7 +122,11 @@ final class OddTopology {
             wire.tick(200);
             alive.keySet().removeIf(chunk -> random.nextInt(4) == 0);
         }
-        alive.forEach((chunk, tiers) -> wire.keepAlive(chunk, -1, tiers, false));
+        alive.forEach((chunk, tiers) -> wire.keepAlive(chunk, -1, tiers, false, runningOn(chunk)));
+    }
+
+    private static int runningOn(final int chunk) {
+        return chunk % 3;
     }
 
     private long capacity(final Sizes sizes, final boolean isHuge) {
@@ -182,7 +186,7 @@ final class OddTopology {
             tiers.values().forEach(figures -> figures[1] = random.nextInt(3) * GRAIN);
             if (random.nextInt(4) > 0) {
                 final long fence = wire.keepAlive(chunk, -1, tiers, false);
-                wire.keepAlive(chunk, fence, tiers, false);
+                wire.keepAlive(chunk, fence, tiers, false, runningOn(chunk));
             }
         });
     }

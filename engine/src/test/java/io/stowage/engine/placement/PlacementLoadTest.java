@@ -7,6 +7,7 @@ import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.model.placement.Chunk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -150,7 +151,7 @@ class PlacementLoadTest {
 
         double most = 0;
         double sum = 0;
-        for (final TwinChunk chunk : new ClusterReader(wire).read().chunks().values()) {
+        for (final Chunk chunk : new ClusterReader(wire).read().chunks().values()) {
             final double share =
                     (double) chunk.capacity().allocated() / chunk.capacity().capacity();
             most = Math.max(most, share);

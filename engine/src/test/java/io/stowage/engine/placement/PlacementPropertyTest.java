@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.placement.Finding.Rule;
+import io.stowage.model.placement.Chunk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -112,7 +113,7 @@ class PlacementPropertyTest {
         }
         final String differing = after.chunks().values().stream()
                 .filter(chunk -> !chunk.equals(verdict.after().chunk(chunk.id())))
-                .map(TwinChunk::toString)
+                .map(Chunk::toString)
                 .collect(Collectors.joining("\n"));
         return List.of(new Finding(Rule.STATE, "not as the picks leave it:\n" + differing));
     }

@@ -3,9 +3,15 @@ package io.stowage.engine.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Purpose;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Place;
+import io.stowage.model.placement.PreferenceRules;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.Space;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +23,32 @@ class PlacementTwinTest {
     private static final long EXTENT = 256L << 20;
     private static final TwinRequest THREE = TwinRequest.replicas(3, 1);
 
-    private final Map<Integer, Long> settings = new HashMap<>(Map.of(
-            TwinSettings.EXTENT_BYTES, EXTENT,
-            TwinSettings.MIN_SPREAD, 1L,
-            TwinSettings.HEADROOM_NEW_PPM, 50_000L,
-            TwinSettings.HEADROOM_PROTECT_PPM, 0L));
+    private final Map<ConfigKey, Long> settings = new HashMap<>(Map.of(
+            ConfigKey.EXTENT_BYTES,
+            EXTENT,
+            ConfigKey.MIN_SPREAD,
+            1L,
+            ConfigKey.HEADROOM_NEW_PPM,
+            50_000L,
+            ConfigKey.HEADROOM_PROTECT_PPM,
+            0L,
+            ConfigKey.HIGH_WATER_PPM,
+            900_000L,
+            ConfigKey.LOCALITY_LOAD_PPM,
+            700_000L));
 
-    private final TreeMap<Integer, TwinChunk> chunks = new TreeMap<>();
+    private final TreeMap<Integer, Chunk> chunks = new TreeMap<>();
 
     /** A chunk of 100 extents on a node of its own, in zone id / 100 and rack id / 10. */
     private void chunk(final int id, final int usedExtents) {
-        chunk(id, TwinPlace.of(id / 100, id / 10, 0, id), 100, usedExtents);
+        chunk(id, Place.of(id / 100, id / 10, 0, id), 100, usedExtents);
     }
 
-    private void chunk(final int id, final TwinPlace place, final int extents, final int usedExtents) {
+    private void chunk(final int id, final Place place, final int extents, final int usedExtents) {
         final long used = usedExtents * EXTENT;
-        final TwinSpace space = new TwinSpace(true, extents * EXTENT, used, 0, used);
+        final Space space = new Space(true, extents * EXTENT, used, 0, used, 0);
         chunks.put(
-                id,
-                new TwinChunk(id, 1, place, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE, space, TwinSpace.NONE));
+                id, new Chunk(id, 1, place, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE, 0, space, Space.NONE));
     }
 
     private TwinCluster cluster() {
@@ -43,14 +56,14 @@ class PlacementTwinTest {
                 .map(chunk -> chunk.place().zone())
                 .distinct()
                 .toList();
-        return new TwinCluster(new TwinSettings(settings), chunks, zones, Map.of());
+        return new TwinCluster(new Settings(settings), chunks, zones, Map.of());
     }
 
     private List<Integer> best(final TwinRequest request, final Integer... placed) {
         final TwinCluster cluster = cluster();
-        final PreferenceRules rules = new PreferenceRules(cluster, request, List.of(placed));
-        return rules.roomiest(rules.best(new HardRules(cluster, request).feasible(List.of(placed)))).stream()
-                .map(TwinChunk::id)
+        final PreferenceRules rules = cluster.preferences(request, List.of(placed));
+        return rules.roomiest(rules.best(cluster.hardRules(request).feasible(List.of(placed)))).stream()
+                .map(Chunk::id)
                 .toList();
     }
 
@@ -76,12 +89,12 @@ class PlacementTwinTest {
     @Test
     void shouldTakeTheRoomiestWhereNobodyHasRoomForAWholeExtent() {
         chunk(111, 95);
-        chunk(112, TwinPlace.of(1, 11, 0, 112), 10, 9);
-        chunk(211, TwinPlace.of(2, 21, 0, 211), 34, 32);
+        chunk(112, Place.of(1, 11, 0, 112), 10, 9);
+        chunk(211, Place.of(2, 21, 0, 211), 34, 32);
         final TwinRequest shards = TwinRequest.replicas(0, 1).coded(4, 1).sized(EXTENT / 4);
 
-        assertThat(new HardRules(cluster(), shards).feasible(List.of()))
-                .extracting(TwinChunk::id)
+        assertThat(cluster().hardRules(shards).feasible(List.of()))
+                .extracting(Chunk::id)
                 .containsExactly(112, 211);
         assertThat(best(shards)).containsExactly(112);
     }
@@ -133,29 +146,29 @@ class PlacementTwinTest {
         assertThat(mustPrefer(112)).isFalse();
         assertThat(mustPrefer(211)).isTrue();
         chunk(211, 90);
-        settings.put(TwinSettings.LOCALITY_LOAD_PPM, 1_000_000L);
+        settings.put(ConfigKey.LOCALITY_LOAD_PPM, 1_000_000L);
         assertThat(mustPrefer(112)).isTrue();
         assertThat(mustPrefer(211)).isFalse();
     }
 
     private boolean mustPrefer(final int chunk) {
         final TwinRequest request = THREE.preferring(chunk, 0);
-        final PreferenceRules rules = new PreferenceRules(cluster(), request, List.of());
-        return rules.mustTakePreferred(rules.best(new HardRules(cluster(), request).feasible(List.of())));
+        final PreferenceRules rules = cluster().preferences(request, List.of());
+        return rules.mustTakePreferred(rules.best(cluster().hardRules(request).feasible(List.of())));
     }
 
     @Test
     void shouldKnowHowManySegmentsAnExtentCanGet() {
         List.of(111, 121, 211).forEach(id -> chunk(id, 0));
-        chunk(212, TwinPlace.of(2, 21, 0, 211), 100, 0);
+        chunk(212, Place.of(2, 21, 0, 211), 100, 0);
         chunk(311, 100);
 
-        assertThat(new HardRules(cluster(), THREE).mostSegments(List.of())).isEqualTo(3);
-        assertThat(new HardRules(cluster(), THREE).mostSegments(List.of(212))).isEqualTo(2);
-        assertThat(new HardRules(cluster(), THREE.with(false, true)).mostSegments(List.of()))
-                .isEqualTo(2);
-        settings.put(TwinSettings.MIN_SPREAD, 0L);
-        assertThat(new HardRules(cluster(), THREE).mostSegments(List.of())).isEqualTo(4);
+        assertThat(cluster().hardRules(THREE).mostSegments(List.of())).hasSize(3);
+        assertThat(cluster().hardRules(THREE).mostSegments(List.of(212))).hasSize(2);
+        assertThat(cluster().hardRules(THREE.with(false, true)).mostSegments(List.of()))
+                .hasSize(2);
+        settings.put(ConfigKey.MIN_SPREAD, 0L);
+        assertThat(cluster().hardRules(THREE).mostSegments(List.of())).hasSize(4);
     }
 
     @Test
@@ -178,13 +191,14 @@ class PlacementTwinTest {
         chunk(211, 0);
         chunks.computeIfPresent(
                 211,
-                (id, chunk) -> new TwinChunk(
+                (id, chunk) -> new Chunk(
                         id,
                         2,
                         chunk.place(),
                         chunk.adminState(),
                         chunk.health(),
                         chunk.isolation(),
+                        chunk.running(),
                         chunk.capacity(),
                         chunk.performance()));
 
@@ -192,71 +206,74 @@ class PlacementTwinTest {
     }
 
     private int mostOf(final TwinRequest request) {
-        return new HardRules(cluster(), request).mostSegments(request.existing());
+        return cluster().hardRules(request).mostSegments(request.existing()).size();
     }
 
     @Test
     void shouldKeepWhatTheOthersNeedToTakeOverTheLargestDomain() {
-        settings.put(TwinSettings.REBUILD_HEADROOM, 1L);
+        settings.put(ConfigKey.REBUILD_HEADROOM, 1L);
         List.of(111, 121, 211).forEach(id -> chunk(id, 60));
         final TwinRequest one = TwinRequest.replicas(1, 1);
 
-        assertThat(new RebuildHeadroom(cluster(), one).isEatenBy(20 * EXTENT)).isFalse();
-        assertThat(new RebuildHeadroom(cluster(), one).isEatenBy(20 * EXTENT + 1))
-                .isTrue();
-        assertThat(new RebuildHeadroom(cluster(), one.of(Purpose.TEMPORARY, 0)).isEatenBy(60 * EXTENT))
+        assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(20 * EXTENT))
                 .isFalse();
-        settings.put(TwinSettings.REBUILD_HEADROOM, 0L);
-        assertThat(new RebuildHeadroom(cluster(), one).isEatenBy(60 * EXTENT)).isFalse();
+        assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(20 * EXTENT + 1))
+                .isTrue();
+        assertThat(new FormerHeadroomRules(cluster(), one.of(Purpose.TEMPORARY, 0)).isEatenBy(60 * EXTENT))
+                .isFalse();
+        settings.put(ConfigKey.REBUILD_HEADROOM, 0L);
+        assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(60 * EXTENT))
+                .isFalse();
     }
 
     @Test
     void shouldKeepNothingWhereTooFewNodesAreLeftForTheWidestExtent() {
-        settings.put(TwinSettings.REBUILD_HEADROOM, 1L);
+        settings.put(ConfigKey.REBUILD_HEADROOM, 1L);
         List.of(111, 121, 211).forEach(id -> chunk(id, 60));
 
-        assertThat(new RebuildHeadroom(cluster(), TwinRequest.replicas(2, 1)).isEatenBy(20 * EXTENT + 1))
+        assertThat(new FormerHeadroomRules(cluster(), TwinRequest.replicas(2, 1)).isEatenBy(20 * EXTENT + 1))
                 .isTrue();
-        assertThat(new RebuildHeadroom(cluster(), THREE).isEatenBy(60 * EXTENT)).isFalse();
+        assertThat(new FormerHeadroomRules(cluster(), THREE).isEatenBy(60 * EXTENT))
+                .isFalse();
     }
 
     /** Sizes 400, 400, 100, 100, 100: a large one is lost, and of the other only what the small ones match counts. */
     @Test
     void shouldCountNoNodeForMoreThanTheOthersCanMatch() {
-        settings.put(TwinSettings.REBUILD_HEADROOM, 2L);
-        List.of(111, 112).forEach(id -> chunk(id, TwinPlace.of(1, 11, 0, id), 400, 0));
+        settings.put(ConfigKey.REBUILD_HEADROOM, 2L);
+        List.of(111, 112).forEach(id -> chunk(id, Place.of(1, 11, 0, id), 400, 0));
         List.of(121, 131, 141).forEach(id -> chunk(id, 0));
 
         // 400, 100, 100 and 100 hold 150 extents of 3, of which the large one has a segment each.
-        assertThat(new RebuildHeadroom(cluster(), THREE).isEatenBy(450 * EXTENT))
+        assertThat(new FormerHeadroomRules(cluster(), THREE).isEatenBy(450 * EXTENT))
                 .isFalse();
-        assertThat(new RebuildHeadroom(cluster(), THREE).isEatenBy(450 * EXTENT + 1))
+        assertThat(new FormerHeadroomRules(cluster(), THREE).isEatenBy(450 * EXTENT + 1))
                 .isTrue();
     }
 
     @Test
     void shouldKeepWhatThinSegmentsWouldReserve() {
-        settings.put(TwinSettings.REBUILD_HEADROOM, 1L);
+        settings.put(ConfigKey.REBUILD_HEADROOM, 1L);
         List.of(111, 121, 211).forEach(id -> {
-            final TwinPlace place = TwinPlace.of(id / 100, id / 10, 0, id);
-            final TwinSpace space = new TwinSpace(true, 100 * EXTENT, 10 * EXTENT, 0, 100 * EXTENT);
+            final Place place = Place.of(id / 100, id / 10, 0, id);
+            final Space space = new Space(true, 100 * EXTENT, 10 * EXTENT, 0, 100 * EXTENT, 0);
             chunks.put(
                     id,
-                    new TwinChunk(
-                            id, 1, place, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE, space, TwinSpace.NONE));
+                    new Chunk(id, 1, place, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE, 0, space, Space.NONE));
         });
         final TwinRequest one = TwinRequest.replicas(1, 1);
 
         // 100 nominal extents of the lost one go beside 2 x 10 allocated.
-        assertThat(new RebuildHeadroom(cluster(), one).isEatenBy(80 * EXTENT)).isFalse();
-        assertThat(new RebuildHeadroom(cluster(), one).isEatenBy(80 * EXTENT + 1))
+        assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(80 * EXTENT))
+                .isFalse();
+        assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(80 * EXTENT + 1))
                 .isTrue();
     }
 
     @Test
     void shouldKnowTheBestSpread() {
         List.of(111, 112, 121, 211, 221).forEach(id -> chunk(id, 0));
-        final List<TwinChunk> all = List.copyOf(chunks.values());
+        final List<Chunk> all = List.copyOf(chunks.values());
 
         assertThat(BestSpread.reachable(cluster(), all, List.of(), 3)).isEqualTo(new BestSpread(2, 3, 3));
         assertThat(BestSpread.reachable(cluster(), all, List.of(111, 112), 2)).isEqualTo(new BestSpread(2, 3, 4));

@@ -14,6 +14,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import java.nio.ByteOrder;
@@ -294,26 +295,34 @@ final class PlacementWire implements AutoCloseable, ReplySink {
         });
     }
 
+    /** Reserves, and tells how the engine chose. */
+    Explanation explain(final TwinRequest wanted) {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(request, wanted);
+        return engine.explain(LogPosition.after(engine.position(), length), nowMs, 7, request, 0, length, 0);
+    }
+
+    private int encode(final UnsafeBuffer buffer, final TwinRequest wanted) {
+        fill(allocation.wrap(buffer, 1), Role.EXTENT_MANAGER, EM);
+        allocation
+                .item(wanted.spaceClass())
+                .extents(wanted.extents())
+                .segmentBytes(wanted.bytes())
+                .prefer(wanted.preferred())
+                .preferZone(wanted.preferredZone())
+                .pool(wanted.pool())
+                .replicas((short) wanted.replicas())
+                .ecData((short) wanted.data())
+                .ecParity((short) wanted.parity())
+                .purpose(wanted.purpose())
+                .partial(wanted.partial() ? BooleanType.TRUE : BooleanType.FALSE)
+                .strictSpread(wanted.strict() ? BooleanType.TRUE : BooleanType.FALSE);
+        wanted.excluded().forEach(allocation::exclude);
+        wanted.existing().forEach(allocation::existing);
+        return allocation.encodedLength();
+    }
+
     TwinOutcome reserve(final TwinRequest wanted) {
-        send(buffer -> {
-            fill(allocation.wrap(buffer, 1), Role.EXTENT_MANAGER, EM);
-            allocation
-                    .item(wanted.spaceClass())
-                    .extents(wanted.extents())
-                    .segmentBytes(wanted.bytes())
-                    .prefer(wanted.preferred())
-                    .preferZone(wanted.preferredZone())
-                    .pool(wanted.pool())
-                    .replicas((short) wanted.replicas())
-                    .ecData((short) wanted.data())
-                    .ecParity((short) wanted.parity())
-                    .purpose(wanted.purpose())
-                    .partial(wanted.partial() ? BooleanType.TRUE : BooleanType.FALSE)
-                    .strictSpread(wanted.strict() ? BooleanType.TRUE : BooleanType.FALSE);
-            wanted.excluded().forEach(allocation::exclude);
-            wanted.existing().forEach(allocation::existing);
-            return allocation.encodedLength();
-        });
+        send(buffer -> encode(buffer, wanted));
         final TwinOutcome outcome = outcome();
         if (outcome.extents() > 0 && !wanted.protects()) {
             widths.merge(wanted.poolAndTier(), wanted.segmentsInAll(), Math::max);

@@ -2,6 +2,8 @@ package io.stowage.engine.placement;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.HardRules;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -22,10 +24,10 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
 
     /** The state in which the extent was refused is known. */
     private void judgeLastExtent() {
-        final HardRules rules = new HardRules(cluster, request);
-        final int most = rules.mostSegments(request.existing());
+        final HardRules rules = cluster.hardRules(request);
+        final int most = rules.mostSegments(request.existing()).size();
         final long bytes = request.segmentBytes(cluster.settings()) * request.segments();
-        final boolean eatsHeadroom = new RebuildHeadroom(cluster, request).isEatenBy(bytes);
+        final boolean eatsHeadroom = new FormerHeadroomRules(cluster, request).isEatenBy(bytes);
         if (most >= request.segments() && !eatsHeadroom) {
             report(Finding.Rule.REFUSAL, "refused, though an extent can get %d segments".formatted(most));
             return;
@@ -42,12 +44,13 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
      */
     private void judgeResult(final HardRules rules, final int most, final boolean eatsHeadroom) {
         final Set<ResultCode> right = EnumSet.noneOf(ResultCode.class);
-        final List<TwinChunk> offered =
+        final List<Chunk> offered =
                 cluster.chunks().values().stream().filter(rules::isOffered).toList();
-        final int mostLoosely =
-                new HardRules(cluster, request.with(request.partial(), false)).mostSegments(request.existing());
-        final boolean lacksDomain =
-                !offered.isEmpty() && (most == rules.mostSegments(offered, request.existing()) || most < mostLoosely);
+        final int mostLoosely = cluster.hardRules(request.with(request.partial(), false))
+                .mostSegments(request.existing())
+                .size();
+        final boolean lacksDomain = !offered.isEmpty()
+                && (most == rules.mostSegments(offered, request.existing()).size() || most < mostLoosely);
         if (most < request.segments()) {
             right.add(lacksDomain ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE);
         }
@@ -70,10 +73,9 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
         if (outcome.reason() == Reason.REBUILD_HEADROOM.value()) {
             agrees &= told.space() == before.space() && (request.strict() || told.spread() == before.spread());
         } else if (!eatsHeadroom) {
-            final TwinLimits limits = new TwinLimits(cluster, request);
             final long bytes = request.segmentBytes(cluster.settings());
             final long filled = rules.feasible(request.existing()).stream()
-                    .filter(chunk -> limits.room(chunk) < 2 * bytes)
+                    .filter(chunk -> cluster.room(request, chunk) < 2 * bytes)
                     .count();
             agrees &= told.space() <= before.space()
                     && told.space() >= before.space() - Math.min(most, filled)
@@ -90,14 +92,13 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
      */
     private void judgeUnseen() {
         final long bytes = request.segmentBytes(cluster.settings()) * request.extents();
-        final HardRules rules = new HardRules(cluster, request);
-        final TwinLimits limits = new TwinLimits(cluster, request);
-        final List<TwinChunk> ample = cluster.chunks().values().stream()
+        final HardRules rules = cluster.hardRules(request);
+        final List<Chunk> ample = cluster.chunks().values().stream()
                 .filter(rules::isOffered)
-                .filter(chunk -> limits.room(chunk) >= bytes)
+                .filter(chunk -> cluster.room(request, chunk) >= bytes)
                 .toList();
-        if (rules.mostSegments(ample, request.existing()) >= request.segments()
-                && !new RebuildHeadroom(cluster, request).isEatenBy(bytes * request.segments())) {
+        if (rules.mostSegments(ample, request.existing()).size() >= request.segments()
+                && !new FormerHeadroomRules(cluster, request).isEatenBy(bytes * request.segments())) {
             report(
                     Finding.Rule.REFUSAL,
                     "refused, though there is room for all extents on %d chunks".formatted(ample.size()));

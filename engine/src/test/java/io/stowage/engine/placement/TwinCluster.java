@@ -1,5 +1,13 @@
 package io.stowage.engine.placement;
 
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Tier;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Cluster;
+import io.stowage.model.placement.HardRules;
+import io.stowage.model.placement.PreferenceRules;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.Space;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -7,29 +15,62 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A cluster at one moment; placing a segment makes another one. Its zones are all there are, empty ones among them. */
+/** A cluster at one moment, and the naive rules in it; placing a segment makes another one. Its zones are all there are, empty ones among them. */
 record TwinCluster(
-        TwinSettings settings,
-        SequencedMap<Integer, TwinChunk> chunks,
-        List<Integer> zones,
-        Map<Integer, Integer> widths) {
-    private static final Comparator<TwinChunk> BY_PLACE = Comparator.comparingInt(
-                    (TwinChunk chunk) -> chunk.place().zone())
+        Settings settings, SequencedMap<Integer, Chunk> chunks, List<Integer> zones, Map<Integer, Integer> widths) {
+    private static final Comparator<Chunk> BY_PLACE = Comparator.comparingInt(
+                    (Chunk chunk) -> chunk.place().zone())
             .thenComparingInt(chunk -> chunk.place().rack())
             .thenComparingInt(chunk -> chunk.place().brick())
             .thenComparingInt(chunk -> chunk.place().node());
 
-    TwinChunk chunk(final int id) {
-        final TwinChunk chunk = chunks.get(id);
-        if (chunk == null) {
-            throw new IllegalArgumentException("no chunk " + id);
-        }
-        return chunk;
+    Cluster model() {
+        return new Cluster(settings, chunks);
     }
 
-    TwinCluster with(final int chunk, final int spaceClass, final long bytes) {
-        final SequencedMap<Integer, TwinChunk> changed = new TreeMap<>(chunks);
-        changed.put(chunk, chunk(chunk).with(spaceClass, bytes));
+    Chunk chunk(final int id) {
+        return model().chunk(id);
+    }
+
+    HardRules hardRules(final TwinRequest request) {
+        return new HardRules(model(), request.model(settings));
+    }
+
+    PreferenceRules preferences(final TwinRequest request, final List<Integer> placed) {
+        return new PreferenceRules(model(), request.model(settings), List.copyOf(placed));
+    }
+
+    /** Largest segment of the request's class and purpose that a chunk still takes. */
+    long room(final TwinRequest request, final Chunk chunk) {
+        return request.model(settings).room(model(), chunk);
+    }
+
+    /** With a segment of the request on a chunk. */
+    TwinCluster with(final int id, final TwinRequest request) {
+        final Chunk old = chunk(id);
+        final Tier tier = request.kind().tier();
+        final Space space = old.space(tier);
+        final long bytes = request.segmentBytes(settings);
+        final Space more = new Space(
+                space.offered(),
+                space.capacity(),
+                space.allocated() + bytes,
+                space.prioritized() + (request.kind().priority() == Priority.PRIORITIZED ? bytes : 0),
+                space.nominal() + bytes,
+                space.rx());
+        final SequencedMap<Integer, Chunk> changed = new TreeMap<>(chunks);
+        changed.put(
+                id,
+                new Chunk(
+                        id,
+                        old.pool(),
+                        old.place(),
+                        old.adminState(),
+                        old.health(),
+                        old.isolation(),
+                        old.running(),
+                        tier == Tier.CAPACITY ? more : old.capacity(),
+                        tier == Tier.CAPACITY ? old.performance() : more));
         return new TwinCluster(settings, changed, zones, widths);
     }
 
@@ -41,9 +82,6 @@ record TwinCluster(
     @Override
     public String toString() {
         return "%s%nzones %s%n".formatted(settings, zones)
-                + chunks.values().stream()
-                        .sorted(BY_PLACE)
-                        .map(TwinChunk::toString)
-                        .collect(Collectors.joining("\n"));
+                + chunks.values().stream().sorted(BY_PLACE).map(Chunk::toString).collect(Collectors.joining("\n"));
     }
 }

@@ -4,6 +4,8 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FunnelDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.HardRules;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -26,16 +28,17 @@ record TwinFunnel(
 
     /** Counted before any segment of the extent is placed. */
     static TwinFunnel of(final TwinCluster cluster, final TwinRequest request) {
-        final List<Predicate<TwinChunk>> filters = List.of(
+        final HardRules loose = cluster.hardRules(request.with(request.partial(), false));
+        final List<Predicate<Chunk>> filters = List.of(
                 chunk -> chunk.pool() == request.poolId(),
                 chunk -> chunk.adminState() == AdminState.IN_USE,
                 chunk -> chunk.health() == Health.HEALTHY,
                 chunk -> chunk.isolation() == Isolation.NONE,
-                chunk -> chunk.space(request.spaceClass()).offered(),
-                new TwinLimits(cluster, request)::fits,
-                chunk -> new HardRules(cluster, request).isSeparable(chunk, request.existing()));
+                chunk -> chunk.space(request.kind().tier()).offered(),
+                loose::fits,
+                chunk -> loose.allows(chunk, request.existing()));
         final long[] left = new long[filters.size() + 1];
-        for (final TwinChunk chunk : cluster.chunks().values()) {
+        for (final Chunk chunk : cluster.chunks().values()) {
             left[0]++;
             for (int i = 0; i < filters.size() && filters.get(i).test(chunk); i++) {
                 left[i + 1]++;

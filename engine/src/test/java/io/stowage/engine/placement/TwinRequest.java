@@ -1,7 +1,14 @@
 package io.stowage.engine.placement;
 
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Tier;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.model.placement.Request;
+import io.stowage.model.space.SegmentKind;
+import io.stowage.model.space.Settings;
 import java.util.List;
 
 /** One item of a reservation; 0 stands for nothing, as on the wire. */
@@ -201,22 +208,36 @@ record TwinRequest(
         return purpose == Purpose.TEMPORARY;
     }
 
-    boolean isPrioritized() {
-        return spaceClass == SpaceClass.of(SpaceClass.PERFORMANCE, 0, SpaceClass.PRIORITIZED)
-                || spaceClass == SpaceClass.of(SpaceClass.PERFORMANCE, 1, SpaceClass.PRIORITIZED);
-    }
-
-    long segmentBytes(final TwinSettings settings) {
-        final long extent = settings.value(TwinSettings.EXTENT_BYTES);
+    long segmentBytes(final Settings settings) {
+        final long extent = settings.value(ConfigKey.EXTENT_BYTES);
         if (bytes > 0 || data == 0) {
             return bytes > 0 ? bytes : extent;
         }
-        final long block = settings.value(TwinSettings.THIN_BLOCK_BYTES);
+        final long block = settings.value(ConfigKey.THIN_BLOCK_BYTES);
         return Math.ceilDiv(Math.ceilDiv(extent, (long) data), block) * block;
     }
 
-    /** Room that a chunk should have to be drawn. */
-    long wholeBytes(final TwinSettings settings) {
-        return Math.max(settings.value(TwinSettings.EXTENT_BYTES), segmentBytes(settings));
+    SegmentKind kind() {
+        return new SegmentKind(
+                Tier.get((short) SpaceClass.tier(spaceClass)),
+                isThin() ? Provision.THIN : Provision.THICK,
+                Priority.get((short) SpaceClass.priority(spaceClass)));
+    }
+
+    /** What the naive rules are asked for each extent. */
+    Request model(final Settings settings) {
+        return new Request(
+                poolId(),
+                kind(),
+                segments(),
+                segmentBytes(settings),
+                protects(),
+                false,
+                strict,
+                preferred,
+                preferredZone,
+                0,
+                excluded,
+                existing);
     }
 }

@@ -1,6 +1,9 @@
 package io.stowage.sim.model;
 
+import io.stowage.model.placement.Place;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,9 +18,10 @@ public final class TopologyModel {
      * @param rack  name within the zone.
      * @param brick name within the rack; a node without one stands for itself.
      */
-    public record Place(String zone, String rack, String brick) {}
+    public record Names(String zone, String rack, String brick) {}
 
-    private final Map<Integer, Place> nodes = new TreeMap<>();
+    private final Map<Integer, Names> nodes = new TreeMap<>();
+    private final Map<List<String>, Integer> numbers = new HashMap<>();
 
     /** Creates a cluster without nodes. */
     public TopologyModel() {}
@@ -32,7 +36,7 @@ public final class TopologyModel {
     public void place(final int node, final String zone, final String rack, final String brick) {
         nodes.put(
                 node,
-                new Place(
+                new Names(
                         zone.isEmpty() ? UNNAMED : zone,
                         rack.isEmpty() ? UNNAMED : rack,
                         brick.isEmpty() ? "node " + node : "brick " + brick));
@@ -55,8 +59,8 @@ public final class TopologyModel {
      *
      * @throws IllegalStateException if the model was not told.
      */
-    public Place place(final int node) {
-        final Place place = nodes.get(node);
+    public Names place(final int node) {
+        final Names place = nodes.get(node);
         if (place == null) {
             throw new IllegalStateException("the model was not told where node " + node + " stands");
         }
@@ -70,29 +74,18 @@ public final class TopologyModel {
         return zones;
     }
 
-    /** Levels of a domain, from the smallest; their order is that of the setting REBUILD_HEADROOM, from 1. */
-    public enum Level {
-        /** A chunk alone. */
-        CHUNK,
-        /** A machine. */
-        NODE,
-        /** A chassis, or a machine without one. */
-        BRICK,
-        /** A rack. */
-        RACK,
-        /** A zone. */
-        ZONE
+    /** Where a node stands, by numbers that the model gives to the names. */
+    public Place numbers(final int node) {
+        final Names at = place(node);
+        return new Place(zone(at.zone()), number(at.zone(), at.rack()), number(at.zone(), at.rack(), at.brick()), node);
     }
 
-    /** What tells a node's domain from others of its level. */
-    public String domain(final int node, final Level level) {
-        final Place place = place(node);
-        return switch (level) {
-            case CHUNK -> throw new IllegalArgumentException("a chunk is no domain of nodes");
-            case NODE -> "node " + node;
-            case BRICK -> place.zone() + "/" + place.rack() + "/" + place.brick();
-            case RACK -> place.zone() + "/" + place.rack();
-            case ZONE -> place.zone();
-        };
+    /** The number of a zone, as in {@link #numbers}. */
+    public int zone(final String name) {
+        return number(name);
+    }
+
+    private int number(final String... path) {
+        return numbers.computeIfAbsent(List.of(path), absent -> numbers.size() + 1);
     }
 }

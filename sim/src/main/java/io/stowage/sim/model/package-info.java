@@ -1,6 +1,6 @@
 /**
- * The naive twin of the engine's accounting: plain collections, every sum recomputed when asked, written from the
- * specification and not from the engine. The simulator holds both against each other.
+ * What the simulator follows beside the accounting of {@code io.stowage.model.space}: the licence, slots, where nodes stand, and the
+ * widths of extents. Plain collections, written from the specification and not from the engine.
  */
 @NullMarked
 package io.stowage.sim.model;

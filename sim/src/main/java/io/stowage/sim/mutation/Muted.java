@@ -23,7 +23,7 @@ final class Muted {
             edits.add(edit(SIMULATION + "Truth", "checkNeverUnderCounted/2", Edit.returns(0)));
         }
         if (law != Law.S2) {
-            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("SpaceLimitsModel.fits", 1)));
+            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("HardRules.fits", 1)));
             edits.add(edit(SIMULATION + "GrantCheck", "requireHeadroom", Edit.returns(0)));
         }
         if (law != Law.S4) {

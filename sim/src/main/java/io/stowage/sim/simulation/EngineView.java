@@ -23,7 +23,7 @@ import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
-import io.stowage.sim.model.Terms;
+import io.stowage.model.space.Terms;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,7 +44,11 @@ final class EngineView {
     }
 
     /** One row of the chunk list. */
-    record ChunkRow(int node, int pool, AdminState adminState, boolean ready) {}
+    record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation) {
+        boolean ready() {
+            return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
+        }
+    }
 
     /** Where the engine says that a chunk is, and whether it says that it is alive there. */
     record PlaceRow(int chunk, int node, String ip, int port, Health health) {
@@ -170,10 +174,9 @@ final class EngineView {
     Map<Integer, ChunkRow> chunks() {
         final Map<Integer, ChunkRow> chunks = new TreeMap<>();
         for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
-            final boolean ready = row.adminState() == AdminState.IN_USE
-                    && row.health() == Health.HEALTHY
-                    && row.isolation() == Isolation.NONE;
-            chunks.put((int) row.chunk(), new ChunkRow((int) row.node(), (int) row.pool(), row.adminState(), ready));
+            chunks.put(
+                    (int) row.chunk(),
+                    new ChunkRow((int) row.node(), (int) row.pool(), row.adminState(), row.health(), row.isolation()));
         }
         return chunks;
     }

@@ -8,17 +8,25 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.sim.model.Amount;
+import io.stowage.codecs.Tier;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Cluster;
+import io.stowage.model.placement.CriticalHosts;
+import io.stowage.model.placement.HardRules;
+import io.stowage.model.placement.HeadroomRules;
+import io.stowage.model.placement.PreferenceRules;
+import io.stowage.model.placement.Request;
+import io.stowage.model.space.Amount;
+import io.stowage.model.space.RowKey;
+import io.stowage.model.space.SpaceModel;
 import io.stowage.sim.model.LicenceModel;
-import io.stowage.sim.model.RowKey;
 import io.stowage.sim.model.SlotModel;
-import io.stowage.sim.model.SpaceModel;
 import io.stowage.sim.model.TopologyModel;
 import io.stowage.sim.model.WidthModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,18 +34,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Every location that is granted keeps the hard rules (S5) and the limits in force at that moment (S2), and what can be
- * granted is not refused.
+ * granted is not refused. The rules are those of {@code io.stowage.model.placement}; this reads the frames and applies them.
  */
 final class GrantCheck {
-    private static final List<TopologyModel.Level> STRICT =
-            List.of(TopologyModel.Level.ZONE, TopologyModel.Level.RACK, TopologyModel.Level.BRICK);
+    /** The engine divides bytes among segments in another order than {@link HeadroomRules}: a few are lost. */
+    private static final long ROUNDING = 64;
 
     private final SpaceModel model;
     private final LicenceModel licence;
     private final TopologyModel topology;
     private final WidthModel widths;
-    private final HeadroomCheck headroom;
-    private final PreferenceCheck preference;
     private final TouchedChunks touched;
     private final SlotModel slots = new SlotModel();
     private long grants;
@@ -53,13 +59,28 @@ final class GrantCheck {
         this.licence = licence;
         this.topology = topology;
         this.widths = widths;
-        headroom = new HeadroomCheck(model, topology, widths);
-        preference = new PreferenceCheck(model, topology);
         this.touched = touched;
     }
 
-    HeadroomCheck headroom() {
-        return headroom;
+    /**
+     * The cluster at this moment: the states of chunks as the engine tells them, space and places by the simulator's own view.
+     * Running commands count for the load alone, which is not checked here.
+     */
+    Cluster cluster(final Map<Integer, EngineView.ChunkRow> rows) {
+        final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
+        rows.forEach((id, row) -> chunks.put(
+                id,
+                new Chunk(
+                        id,
+                        row.pool(),
+                        topology.numbers(row.node()),
+                        row.adminState(),
+                        row.health(),
+                        row.isolation(),
+                        0,
+                        model.space(id, Tier.CAPACITY),
+                        model.space(id, Tier.PERFORMANCE))));
+        return new Cluster(model.settings(), chunks);
     }
 
     SlotModel slots() {
@@ -101,16 +122,18 @@ final class GrantCheck {
             requireMeant(wanted, result, chunks, zones);
             requireLicensed(timestampMs, wanted, locations, result);
             requireNominalSize(wanted, bytes, locations);
+            final String zone = zones.get(wanted.preferZone());
+            final Request asked = wanted.request(bytes, zone == null ? 0 : topology.zone(zone));
             for (int i = 0; i < locations.size(); i += wanted.segments()) {
                 final List<Integer> extent = locations.subList(i, i + wanted.segments());
-                onExtent(em, version, wanted, bytes, zones.getOrDefault(wanted.preferZone(), ""), extent, chunks);
+                onExtent(em, version, wanted, asked, extent, chunks);
             }
             if (!locations.isEmpty() && wanted.leavesHeadroom()) {
                 widths.granted(em, version, wanted.pool(), wanted.anywhere().tier(), wanted.afterwards());
             }
             if (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN) {
                 refusals++;
-                onRefused(wanted, bytes, chunks);
+                onRefused(wanted, asked, chunks);
             }
         }
     }
@@ -131,7 +154,7 @@ final class GrantCheck {
         for (final ReserveForRepositionDecoder.ItemsDecoder item : request.items()) {
             final Wanted wanted = Wanted.of(item, recovers, chunks);
             replies.next();
-            final long bytes = replies.segmentBytes();
+            final Request asked = wanted.request(replies.segmentBytes(), 0);
             final ResultCode result = replies.result();
             final int destination = (int) replies.destination();
             final long number = replies.reposition();
@@ -139,7 +162,7 @@ final class GrantCheck {
             replies.ranked().forEach(each -> ranked.add((int) each.chunk()));
             switch (result) {
                 case OK -> {
-                    onExtent(em, version, wanted, bytes, "", List.of(destination), chunks);
+                    onExtent(em, version, wanted, asked, List.of(destination), chunks);
                     final int read = Math.max(1, wanted.dataShards());
                     final List<Integer> ends = new ArrayList<>(ranked.subList(0, Math.min(read, ranked.size())));
                     ends.add(destination);
@@ -150,7 +173,7 @@ final class GrantCheck {
                     throw new InvariantBroken("licence", "expected no refusal for the licence, found one: " + wanted);
                 case NO_SPACE, NO_DOMAIN -> {
                     refusals++;
-                    onRefused(wanted, bytes, chunks);
+                    onRefused(wanted, asked, chunks);
                 }
                 default -> {}
             }
@@ -169,7 +192,7 @@ final class GrantCheck {
     }
 
     private boolean isFull(final int chunk) {
-        return slots.held(chunk) >= model.limits().setting(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
+        return slots.held(chunk) >= model.settings().value(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
     }
 
     private void requireFull(final Wanted wanted, final Map<Integer, EngineView.ChunkRow> chunks) {
@@ -182,85 +205,74 @@ final class GrantCheck {
             final int em,
             final long version,
             final Wanted wanted,
-            final long bytes,
-            final String zone,
+            final Request asked,
             final List<Integer> locations,
             final Map<Integer, EngineView.ChunkRow> chunks) {
+        final long bytes = asked.segmentBytes();
         final List<Integer> placed = new ArrayList<>(wanted.existing());
-        final CriticalUnits critical = critical(wanted, bytes, chunks);
+        Cluster cluster = cluster(chunks);
+        final CriticalHosts critical = new CriticalHosts(cluster, asked);
         for (final int chunk : locations) {
-            final String hard = brokenRule(wanted, chunk, placed, chunks);
+            final HardRules rules = new HardRules(cluster, asked);
+            final Chunk chosen = cluster.chunks().get(chunk);
+            if (chosen == null) {
+                throw granted(chunk, locations, "it is not ready for new segments", wanted);
+            }
+            final String hard = rules.brokenBy(chosen, placed);
             if (!hard.isEmpty()) {
-                throw new InvariantBroken(
-                        "S5", "chunk " + chunk + " of " + locations + " was granted though " + hard + ": " + wanted);
+                throw granted(chunk, locations, hard, wanted);
             }
             final RowKey key = wanted.key(chunk);
-            if (!model.limits().fits(wanted.limitedKey(chunk), bytes, wanted.protects())) {
+            if (!rules.fits(chosen)) {
                 throw new InvariantBroken(
                         "S2",
                         "a grant of " + bytes + " bytes passes the limit of " + key + ": "
                                 + model.terms(chunk, key.tier()) + " of " + model.capacity(chunk, key.tier()));
             }
-            final List<Integer> feasible = feasible(wanted, bytes, placed, chunks);
-            if (chunk == wanted.formerPlace() && !feasible.contains(chunk)) {
+            final List<Chunk> feasible = rules.feasible(placed);
+            if (chunk == wanted.formerPlace() && !feasible.contains(chosen)) {
                 throw new InvariantBroken(
                         "S5",
-                        "chunk " + chunk + " was given back what it lost, though " + feasible + " could take it: "
-                                + wanted);
+                        "chunk " + chunk + " was given back what it lost, though " + PreferenceCheck.ids(feasible)
+                                + " could take it: " + wanted);
             }
             // A copy takes what has a slot.
-            if (!wanted.isRx() || feasible.stream().noneMatch(this::isFull)) {
-                preference.check(
-                        new PreferenceCheck.Choice(
-                                wanted, bytes, zone, placed, critical.among(feasible, placed, chunk), chunks),
-                        chunk);
+            if (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull)) {
+                new PreferenceCheck(new PreferenceRules(cluster, asked, placed), wanted)
+                        .check(critical.among(feasible, placed, chosen), chosen);
             }
             model.reserve(em, version, key, wanted.isRx() ? Amount.rx(1, bytes) : Amount.of(1, bytes));
+            cluster = cluster(chunks);
             touched.add(chunk);
             placed.add(chunk);
             grants++;
         }
-        requireHeadroom(wanted, locations, chunks);
+        requireHeadroom(wanted, locations, cluster);
     }
 
-    private CriticalUnits critical(
-            final Wanted wanted, final long bytes, final Map<Integer, EngineView.ChunkRow> chunks) {
-        final Map<Integer, Long> segments = new TreeMap<>();
-        chunks.forEach((chunk, row) -> {
-            final boolean takes = row.ready()
-                    && row.pool() == wanted.pool()
-                    && model.offers(chunk, wanted.key(chunk).tier());
-            segments.put(chunk, takes ? preference.largest(wanted, chunk) / bytes : 0);
-        });
-        return new CriticalUnits(wanted, chunk -> unit(wanted, chunk, chunks), segments);
+    private static InvariantBroken granted(
+            final int chunk, final List<Integer> locations, final String though, final Wanted wanted) {
+        return new InvariantBroken(
+                "S5", "chunk " + chunk + " of " + locations + " was granted though " + though + ": " + wanted);
     }
 
-    /** What no two segments share: with strict spread zones, or racks where a zone is preferred, if there are enough of them. */
-    private String unit(final Wanted wanted, final int chunk, final Map<Integer, EngineView.ChunkRow> chunks) {
-        final EngineView.ChunkRow row = chunks.get(chunk);
-        if (row == null) {
-            return "chunk " + chunk;
-        }
-        if (!wanted.strict()) {
-            return model.limits().setting(ConfigKey.MIN_SPREAD) == 1 ? "node " + row.node() : "chunk " + chunk;
-        }
-        final TopologyModel.Level level =
-                wanted.preferZone() == 0 ? TopologyModel.Level.ZONE : TopologyModel.Level.RACK;
-        final long domains = chunks.values().stream()
-                .filter(other -> other.pool() == wanted.pool())
-                .map(other -> topology.domain(other.node(), level))
-                .distinct()
-                .count();
-        return domains < wanted.afterwards() ? "" : topology.domain(row.node(), level);
-    }
-
-    private void requireHeadroom(
-            final Wanted wanted, final List<Integer> locations, final Map<Integer, EngineView.ChunkRow> chunks) {
-        final long left = wanted.leavesHeadroom() ? headroom.left(wanted, chunks) : HeadroomCheck.UNLIMITED;
-        if (left < -HeadroomCheck.ROUNDING) {
+    private void requireHeadroom(final Wanted wanted, final List<Integer> locations, final Cluster cluster) {
+        final long left = headroomLeft(wanted, cluster);
+        if (left < -ROUNDING) {
             throw new InvariantBroken(
                     "S2", "a grant on " + locations + " eats " + -left + " bytes that a rebuild needs: " + wanted);
         }
+    }
+
+    /** Bytes that the item may still take for the rebuild headroom, its own width counted as in use. */
+    private long headroomLeft(final Wanted wanted, final Cluster cluster) {
+        if (!wanted.leavesHeadroom()) {
+            return HeadroomRules.UNLIMITED;
+        }
+        final Tier tier = wanted.anywhere().tier();
+        final Set<Integer> inUse = new TreeSet<>(widths.inUse(wanted.pool(), tier));
+        inUse.add(wanted.afterwards());
+        return new HeadroomRules(cluster, wanted.pool(), tier).left(inUse);
     }
 
     /** What cannot be meant is refused. */
@@ -298,8 +310,8 @@ final class GrantCheck {
 
     /** A replica is as large as its extent, a shard of EC(k,m) extent / k, rounded up to the thin block. */
     private void requireNominalSize(final Wanted wanted, final long bytes, final List<Integer> locations) {
-        final long extent = model.limits().setting(ConfigKey.EXTENT_BYTES);
-        final long block = model.limits().setting(ConfigKey.THIN_BLOCK_BYTES);
+        final long extent = model.settings().value(ConfigKey.EXTENT_BYTES);
+        final long block = model.settings().value(ConfigKey.THIN_BLOCK_BYTES);
         final long shard = wanted.dataShards() == 0 ? extent : Math.ceilDiv(extent, wanted.dataShards());
         final long nominal = wanted.dataShards() == 0 ? extent : Math.ceilDiv(shard, block) * block;
         final long expected = wanted.bytes() == 0 ? nominal : wanted.bytes();
@@ -309,102 +321,17 @@ final class GrantCheck {
         }
     }
 
-    private String brokenRule(
-            final Wanted wanted,
-            final int chunk,
-            final List<Integer> placed,
-            final Map<Integer, EngineView.ChunkRow> chunks) {
-        final EngineView.ChunkRow row = chunks.get(chunk);
-        if (row == null || !row.ready()) {
-            return "it is not ready for new segments";
-        }
-        if (row.pool() != wanted.pool()) {
-            return "it is in pool " + row.pool();
-        }
-        if (!model.offers(chunk, wanted.key(chunk).tier())) {
-            return "it does not offer the tier";
-        }
-        if (wanted.excluded().contains(chunk) && chunk != wanted.formerPlace()) {
-            return "it is excluded";
-        }
-        final boolean separateNodes = model.limits().setting(ConfigKey.MIN_SPREAD) == 1;
-        for (final int other : placed) {
-            final EngineView.ChunkRow otherRow = chunks.get(other);
-            if (other == chunk || (separateNodes && otherRow != null && otherRow.node() == row.node())) {
-                return "it shares a " + (other == chunk ? "chunk" : "node") + " with " + other;
-            }
-        }
-        return strictlyShared(wanted, row, placed, chunks);
-    }
-
-    /** Strict spread shares a zone, rack or brick only when each one of the pool has a segment; a zone also where one is preferred. */
-    private String strictlyShared(
-            final Wanted wanted,
-            final EngineView.ChunkRow row,
-            final List<Integer> placed,
-            final Map<Integer, EngineView.ChunkRow> chunks) {
-        if (!wanted.strict()) {
-            return "";
-        }
-        for (final TopologyModel.Level level : STRICT) {
-            final Set<String> used = new TreeSet<>();
-            placed.stream()
-                    .map(chunks::get)
-                    .filter(Objects::nonNull)
-                    .forEach(other -> used.add(topology.domain(other.node(), level)));
-            final boolean isWaived = level == TopologyModel.Level.ZONE && wanted.preferZone() != 0;
-            final boolean hasUnused = chunks.values().stream()
-                    .filter(other -> other.pool() == wanted.pool())
-                    .anyMatch(other -> !used.contains(topology.domain(other.node(), level)));
-            if (hasUnused && !isWaived) {
-                return used.contains(topology.domain(row.node(), level)) ? "it shares a " + level : "";
-            }
-        }
-        return "";
-    }
-
-    private List<Integer> feasible(
-            final Wanted wanted,
-            final long bytes,
-            final List<Integer> placed,
-            final Map<Integer, EngineView.ChunkRow> chunks) {
-        final List<Integer> feasible = new ArrayList<>();
-        for (final int chunk : chunks.keySet()) {
-            if (chunk != wanted.formerPlace() && isFeasible(wanted, bytes, chunk, placed, chunks)) {
-                feasible.add(chunk);
-            }
-        }
-        if (feasible.isEmpty() && isFeasible(wanted, bytes, wanted.formerPlace(), placed, chunks)) {
-            feasible.add(wanted.formerPlace());
-        }
-        return feasible;
-    }
-
-    private boolean isFeasible(
-            final Wanted wanted,
-            final long bytes,
-            final int chunk,
-            final List<Integer> placed,
-            final Map<Integer, EngineView.ChunkRow> chunks) {
-        return brokenRule(wanted, chunk, placed, chunks).isEmpty()
-                && model.limits().fits(wanted.limitedKey(chunk), bytes, wanted.protects());
-    }
-
     /** One extent at a time is granted whenever enough separate chunks could take it. */
-    private void onRefused(final Wanted wanted, final long bytes, final Map<Integer, EngineView.ChunkRow> chunks) {
+    private void onRefused(final Wanted wanted, final Request asked, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (wanted.extents() != 1) {
             return;
         }
-        final long total = wanted.segments() * bytes;
-        if (wanted.leavesHeadroom() && headroom.left(wanted, chunks) < total + HeadroomCheck.ROUNDING) {
+        final Cluster cluster = cluster(chunks);
+        if (headroomLeft(wanted, cluster) < wanted.segments() * asked.segmentBytes() + ROUNDING) {
             return;
         }
         final List<Integer> placed = new ArrayList<>(wanted.existing());
-        List<Integer> left = feasible(wanted, bytes, placed, chunks);
-        while (!left.isEmpty()) {
-            placed.add(left.getFirst());
-            left = feasible(wanted, bytes, placed, chunks);
-        }
+        placed.addAll(new HardRules(cluster, asked).mostSegments(wanted.existing()));
         if (placed.size() >= wanted.afterwards()) {
             throw new InvariantBroken("S5", "refused, but " + placed + " could hold it: " + wanted);
         }

@@ -10,13 +10,16 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.RegisterChunkDecoder;
 import io.stowage.codecs.RemoveChunkDecoder;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.model.SpaceModel;
-import io.stowage.sim.model.Terms;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Cluster;
+import io.stowage.model.placement.HeadroomRules;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.SpaceModel;
+import io.stowage.model.space.Terms;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -30,14 +33,12 @@ final class HeadroomLaws {
     private final EngineView view;
     private final Twin twin;
     private final SpaceModel model;
-    private final HeadroomCheck headroom;
     private List<EngineView.HeadroomRow> before = List.of();
 
     HeadroomLaws(final EngineView view, final Twin twin) {
         this.view = view;
         this.twin = twin;
         model = twin.model();
-        headroom = twin.grantCheck().headroom();
     }
 
     /** A command comes: if the site grows by it, what could be taken before is noted. */
@@ -124,18 +125,19 @@ final class HeadroomLaws {
     }
 
     private void requireNeed(final EngineView.HeadroomRow row, final Map<Integer, EngineView.ChunkRow> chunks) {
-        final int places = model.limits().setting(ConfigKey.MIN_SPREAD) == 1 ? row.nodes() : row.chunks();
+        final int places = model.settings().value(ConfigKey.MIN_SPREAD) == 1 ? row.nodes() : row.chunks();
         final int width = Math.max(1, Math.min(row.widest() == 0 ? USUAL_WIDTH : row.widest(), places));
-        final long extent = width * model.limits().setting(ConfigKey.EXTENT_BYTES);
+        final long extent = width * model.settings().value(ConfigKey.EXTENT_BYTES);
         if (row.newBytes() >= extent || row.newBytes() + row.keptBytes() < extent) {
             return;
         }
-        final Map<Integer, EngineView.ChunkRow> left = new TreeMap<>(chunks);
-        left.values().removeIf(chunk -> !chunk.ready());
-        final long room = headroom.fitting(row.pool(), row.tier(), width, left);
+        final Cluster cluster = twin.grantCheck().cluster(chunks);
+        final HeadroomRules headroom = new HeadroomRules(cluster, row.pool(), row.tier());
+        final long room = headroom.fitting(
+                cluster.inPool(row.pool()).stream().filter(Chunk::isReady).toList(), width);
         // What was lost has to be rebuilt there too.
-        final long free = room - headroom.held(row.pool(), row.tier(), chunks);
-        if (free > HeadroomCheck.share(room, headroom.pricePpm()) + extent) {
+        final long free = room - headroom.held();
+        if (free > Settings.ppm(room, headroom.pricePpm()) + extent) {
             throw new InvariantBroken(
                     "S11", "new data is refused for a rebuild, though " + free + " of " + room + " are free: " + row);
         }

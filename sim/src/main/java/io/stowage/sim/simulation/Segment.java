@@ -2,7 +2,7 @@ package io.stowage.sim.simulation;
 
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Provision;
-import io.stowage.sim.model.RowKey;
+import io.stowage.model.space.RowKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

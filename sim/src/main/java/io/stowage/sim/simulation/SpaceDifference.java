@@ -1,7 +1,7 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.codecs.Tier;
-import io.stowage.sim.model.Terms;
+import io.stowage.model.space.Terms;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

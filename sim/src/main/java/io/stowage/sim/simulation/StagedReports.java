@@ -4,8 +4,8 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.wire.ReportChecksum;
-import io.stowage.sim.model.Amount;
-import io.stowage.sim.model.RowKey;
+import io.stowage.model.space.Amount;
+import io.stowage.model.space.RowKey;
 import java.util.HashMap;
 import java.util.Map;
 

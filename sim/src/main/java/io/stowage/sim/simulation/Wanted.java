@@ -1,11 +1,11 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.codecs.BooleanType;
-import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
-import io.stowage.sim.model.RowKey;
+import io.stowage.model.placement.Request;
+import io.stowage.model.space.RowKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,18 +108,26 @@ record Wanted(
         return !protects && !isRx;
     }
 
-    boolean isThin() {
-        return anywhere.provision() == Provision.THIN;
+    /** What the rules of placement are asked for each extent, with the zone by its number there. */
+    Request request(final long segmentBytes, final int zone) {
+        return new Request(
+                pool,
+                anywhere.kind(),
+                segments,
+                segmentBytes,
+                protects,
+                isRx,
+                strict,
+                prefer,
+                zone,
+                formerPlace,
+                excluded,
+                existing);
     }
 
     /** Segments that the extent has with these. */
     int afterwards() {
         return existing.size() + segments;
-    }
-
-    /** As what its limits take it: those of thin data do not hold a reposition. */
-    RowKey limitedKey(final int chunk) {
-        return isRx ? new RowKey(chunk, anywhere.tier(), Provision.THICK, anywhere.priority()) : key(chunk);
     }
 
     RowKey key(final int chunk) {

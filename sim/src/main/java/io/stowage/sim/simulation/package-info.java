@@ -3,7 +3,7 @@
  * that delays, drops, duplicates and cuts. One seed, one history.
  *
  * <p>{@link io.stowage.sim.simulation.Simulation} is the way in. After every step the invariants are checked against the
- * truth of the simulated tables and disks, and against the naive twin of {@code io.stowage.sim.model}.
+ * truth of the simulated tables and disks, and against the naive twin of {@code io.stowage.model}.
  */
 @NullMarked
 package io.stowage.sim.simulation;

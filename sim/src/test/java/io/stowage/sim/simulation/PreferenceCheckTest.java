@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.model.KeepAlive;
-import io.stowage.sim.model.RowKey;
-import io.stowage.sim.model.SpaceModel;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Cluster;
+import io.stowage.model.placement.PreferenceRules;
+import io.stowage.model.space.KeepAlive;
+import io.stowage.model.space.RowKey;
+import io.stowage.model.space.SpaceModel;
+import io.stowage.sim.model.LicenceModel;
 import io.stowage.sim.model.TopologyModel;
+import io.stowage.sim.model.WidthModel;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +32,6 @@ class PreferenceCheckTest {
 
     private final SpaceModel model = new SpaceModel();
     private final TopologyModel topology = new TopologyModel();
-    private final PreferenceCheck check = new PreferenceCheck(model, topology);
 
     @BeforeEach
     void build() {
@@ -43,26 +49,31 @@ class PreferenceCheckTest {
     @Test
     void shouldWantANewNodeBeforeTheMostRoom() {
         // given: a segment on chunk 1; chunk 2 stands on the same node and has more room than chunk 3
-        final PreferenceCheck.Choice choice = beside(1);
+        final Cluster cluster = cluster();
+        final PreferenceCheck check = beside(1, cluster);
+        final List<Chunk> feasible = List.of(cluster.chunk(2), cluster.chunk(3));
 
         // when, then
-        assertThatCode(() -> check.check(choice, 3)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> check.check(choice, 2))
+        assertThatCode(() -> check.check(feasible, cluster.chunk(3))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> check.check(feasible, cluster.chunk(2)))
                 .isInstanceOf(InvariantBroken.class)
                 .hasMessageContaining("better by room, zone and spread are [3]");
     }
 
-    private static PreferenceCheck.Choice beside(final int placed) {
+    private static PreferenceCheck beside(final int placed, final Cluster cluster) {
         final RowKey anywhere = new RowKey(0, Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
         final Wanted wanted =
                 new Wanted(anywhere, 2, 0, 1, 50 * MIB, 1, false, true, false, false, 0, 0, 0, List.of(), List.of());
-        final Map<Integer, EngineView.ChunkRow> chunks =
-                Map.of(1, chunk(FIRST_NODE), 2, chunk(FIRST_NODE), 3, chunk(SECOND_NODE));
-        return new PreferenceCheck.Choice(wanted, 50 * MIB, "", List.of(placed), List.of(2, 3), chunks);
+        return new PreferenceCheck(new PreferenceRules(cluster, wanted.request(50 * MIB, 0), List.of(placed)), wanted);
+    }
+
+    private Cluster cluster() {
+        return new GrantCheck(model, new LicenceModel(), topology, new WidthModel(), new TouchedChunks())
+                .cluster(Map.of(1, chunk(FIRST_NODE), 2, chunk(FIRST_NODE), 3, chunk(SECOND_NODE)));
     }
 
     private static EngineView.ChunkRow chunk(final int node) {
-        return new EngineView.ChunkRow(node, 1, AdminState.IN_USE, true);
+        return new EngineView.ChunkRow(node, 1, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE);
     }
 
     private void capacity(final int chunk, final long bytes) {

@@ -1,37 +1,42 @@
 package io.stowage.engine.placement;
 
+import io.stowage.codecs.ConfigKey;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.Space;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What new data must leave for the rebuild of the largest failure domain. Whichever domain is lost, what would have to be reserved
+ * The rebuild headroom at level 1 of the rules, at which a new log begins; {@link io.stowage.model.placement.HeadroomRules} is the present one.
+ *
+ * <p>What new data must leave for the rebuild of the largest failure domain. Whichever domain is lost, what would have to be reserved
  * for it must fit beside what the other chunks hold that take segments; and of their capacity only that counts which extents as wide
  * as the widest can use, one segment a node. Where that is nothing, no loss could be rebuilt, and nothing is kept.
  */
-record RebuildHeadroom(TwinCluster cluster, TwinRequest request) {
+record FormerHeadroomRules(TwinCluster cluster, TwinRequest request) {
     /** Whether so many more bytes would eat into it. */
     boolean isEatenBy(final long bytes) {
         return !request.protects() && isKept() && left() < bytes;
     }
 
     private boolean isKept() {
-        return cluster.settings().value(TwinSettings.REBUILD_HEADROOM) != 0 && usable() > 0;
+        return cluster.settings().value(ConfigKey.REBUILD_HEADROOM) != 0 && usable() > 0;
     }
 
     private long left() {
-        final long ppm = 1_000_000 - cluster.settings().value(TwinSettings.HEADROOM_PROTECT_PPM);
+        final long ppm = 1_000_000 - cluster.settings().value(ConfigKey.HEADROOM_PROTECT_PPM);
         long free = 0;
         final Map<Integer, Long> stakes = new HashMap<>();
-        for (final TwinChunk chunk : inPool()) {
-            final TwinSpace space = space(chunk);
-            final long room =
-                    isTaker(chunk) ? Math.max(0, TwinSettings.ppm(space.capacity(), ppm) - space.allocated()) : 0;
+        for (final Chunk chunk : inPool()) {
+            final Space space = space(chunk);
+            final long room = isTaker(chunk) ? Math.max(0, Settings.ppm(space.capacity(), ppm) - space.allocated()) : 0;
             free += room;
             stakes.merge(domain(chunk), room + Math.max(space.allocated(), space.nominal()), Long::sum);
         }
-        return free - largest(stakes.values()) - TwinSettings.ppm(rest() - usable(), ppm);
+        return free - largest(stakes.values()) - Settings.ppm(rest() - usable(), ppm);
     }
 
     /** Capacity that is left when the domain with the most of it is gone. */
@@ -73,9 +78,9 @@ record RebuildHeadroom(TwinCluster cluster, TwinRequest request) {
 
     /** Capacity of the nodes that may hold a segment, or of the chunks where segments may share a node. */
     private Map<Integer, Long> units(final Integer lost) {
-        final boolean nodesApart = cluster.settings().value(TwinSettings.MIN_SPREAD) != 0;
+        final boolean nodesApart = cluster.settings().value(ConfigKey.MIN_SPREAD) != 0;
         final Map<Integer, Long> units = new HashMap<>();
-        for (final TwinChunk chunk : takers()) {
+        for (final Chunk chunk : takers()) {
             if (lost == null || domain(chunk) != lost) {
                 units.merge(
                         nodesApart ? chunk.place().node() : chunk.id(),
@@ -86,30 +91,30 @@ record RebuildHeadroom(TwinCluster cluster, TwinRequest request) {
         return units;
     }
 
-    private List<TwinChunk> takers() {
+    private List<Chunk> takers() {
         return inPool().stream().filter(this::isTaker).toList();
     }
 
-    private List<TwinChunk> inPool() {
+    private List<Chunk> inPool() {
         return cluster.chunks().values().stream()
                 .filter(chunk -> chunk.pool() == request.poolId())
                 .toList();
     }
 
-    private boolean isTaker(final TwinChunk chunk) {
-        return new HardRules(cluster, request).isOffered(chunk);
+    private boolean isTaker(final Chunk chunk) {
+        return cluster.hardRules(request).isOffered(chunk);
     }
 
-    private TwinSpace space(final TwinChunk chunk) {
-        return chunk.space(request.spaceClass());
+    private Space space(final Chunk chunk) {
+        return chunk.space(request.kind().tier());
     }
 
     private static long largest(final Collection<Long> values) {
         return values.stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
-    private int domain(final TwinChunk chunk) {
-        return switch ((int) cluster.settings().value(TwinSettings.REBUILD_HEADROOM)) {
+    private int domain(final Chunk chunk) {
+        return switch ((int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM)) {
             case 0, 1 -> chunk.id();
             case 2 -> chunk.place().node();
             case 3 -> chunk.place().brick();

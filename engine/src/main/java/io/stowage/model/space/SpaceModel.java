@@ -1,4 +1,4 @@
-package io.stowage.sim.model;
+package io.stowage.model.space;
 
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
@@ -30,19 +30,18 @@ public final class SpaceModel {
     private final Map<RowKey, Amount> pending = new HashMap<>();
     private final Map<Integer, Map<Tier, MeasuredTier>> measured = new HashMap<>();
     private final Map<Integer, Set<Tier>> offered = new HashMap<>();
-    private final SpaceLimitsModel limits = new SpaceLimitsModel(this);
+    private final Map<ConfigKey, Long> settings = new EnumMap<>(ConfigKey.class);
 
     /** A model of a cluster without chunks. */
     public SpaceModel() {}
 
     /** A setting changed. */
     public void configure(final ConfigKey key, final long value) {
-        limits.configure(key, value);
+        settings.put(key, value);
     }
 
-    /** The limits of 2.5 over this model. */
-    public SpaceLimitsModel limits() {
-        return limits;
+    public Settings settings() {
+        return new Settings(settings);
     }
 
     /** A chunk kept alive. */
@@ -187,6 +186,18 @@ public final class SpaceModel {
     /** Whether the chunk's last keepalive named the tier: true if it offers it. */
     public boolean offers(final int chunk, final Tier tier) {
         return offered.getOrDefault(chunk, NO_TIERS).contains(tier);
+    }
+
+    /** What a decision knows of a tier of a chunk. */
+    public Space space(final int chunk, final Tier tier) {
+        final Terms terms = terms(chunk, tier);
+        return new Space(
+                offers(chunk, tier),
+                capacity(chunk, tier),
+                terms.allocated(),
+                terms(chunk, tier, Priority.PRIORITIZED).allocated(),
+                terms.nominal(),
+                terms.thickRx() + terms.thinRx());
     }
 
     /** All terms of a chunk and tier. */

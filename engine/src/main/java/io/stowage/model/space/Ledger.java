@@ -1,4 +1,4 @@
-package io.stowage.sim.model;
+package io.stowage.model.space;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.stowage.sim.model;
+package io.stowage.model.space;
 
 /**
  * The terms of one chunk, tier and priority, bytes.

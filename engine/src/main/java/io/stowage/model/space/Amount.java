@@ -1,4 +1,4 @@
-package io.stowage.sim.model;
+package io.stowage.model.space;
 
 /**
  * How much stands in a row.

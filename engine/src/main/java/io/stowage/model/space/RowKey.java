@@ -1,4 +1,4 @@
-package io.stowage.sim.model;
+package io.stowage.model.space;
 
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -16,6 +16,10 @@ public record RowKey(int chunk, Tier tier, Provision provision, Priority priorit
     @Override
     public int hashCode() {
         return chunk * 8 + tier.value() * 4 + provision.value() * 2 + priority.value();
+    }
+
+    public SegmentKind kind() {
+        return new SegmentKind(tier, provision, priority);
     }
 
     /** The same with another provision. */

@@ -1,0 +1,17 @@
+package io.stowage.model.space;
+
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+
+/** The space class of a segment. */
+public record SegmentKind(Tier tier, Provision provision, Priority priority) {
+    public boolean isThin() {
+        return provision == Provision.THIN;
+    }
+
+    /** Prioritized data has a limit of its own on the PERFORMANCE tier alone. */
+    public boolean hasPrioritizedLimit() {
+        return tier == Tier.PERFORMANCE && priority == Priority.PRIORITIZED;
+    }
+}

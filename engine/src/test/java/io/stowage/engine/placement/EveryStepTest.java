@@ -1,0 +1,80 @@
+package io.stowage.engine.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.explain.Explanation;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.CriticalHosts;
+import io.stowage.model.placement.LoadRules;
+import io.stowage.model.placement.Request;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/**
+ * All steps of the naive rules in their order, at the newest level, on odd little clusters. A reply does not tell which candidates
+ * were drawn, so the engine is asked to explain each choice.
+ */
+class EveryStepTest {
+    private static final int TOPOLOGIES = Boolean.getBoolean("stowage.long") ? 2_000 : 100;
+    private static final int REQUESTS = 12;
+
+    private int contests;
+
+    @Test
+    void shouldDrawAmongTheCandidatesAndTakeTheLeastLoaded() {
+        for (long seed = 0; seed < TOPOLOGIES; seed++) {
+            final SplittableRandom random = new SplittableRandom(seed);
+            try (PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, seed).atTheNewestLevel()) {
+                OddTopology.build(wire, random);
+                final ClusterReader reader = new ClusterReader(wire);
+                for (int i = 0; i < REQUESTS; i++) {
+                    final TwinCluster before = reader.read();
+                    final TwinRequest request = OddRequest.make(before, random).times(1);
+                    final Explanation told = wire.explain(request);
+                    if (told.result() == ResultCode.OK) {
+                        follow(
+                                seed,
+                                before,
+                                request,
+                                told.items().getFirst().extents().getFirst());
+                    }
+                }
+            }
+        }
+        assertThat(contests).as("draws of unequally loaded chunks").isGreaterThan(TOPOLOGIES);
+    }
+
+    private void follow(
+            final long seed, final TwinCluster before, final TwinRequest request, final Explanation.Extent extent) {
+        final Request asked = request.model(before.settings());
+        final CriticalHosts critical = new CriticalHosts(before.model(), asked);
+        final Comparator<Chunk> byLoad = new LoadRules(before.model(), asked).lighterFirst();
+        final List<Integer> placed = new ArrayList<>(request.existing());
+        for (final Explanation.Segment segment : extent.segments()) {
+            // No chunk gets two segments, so those that are left have not changed since the extent began.
+            final Chunk chosen = before.chunk(
+                    Objects.requireNonNull(segment.chosen()).place().chunk());
+            final List<Chunk> drawn = segment.drawn().stream()
+                    .map(each -> before.chunk(each.place().chunk()))
+                    .toList();
+
+            final List<Chunk> feasible = before.hardRules(request).feasible(placed);
+            final List<Chunk> needed = critical.among(feasible, placed, chosen);
+            final List<Chunk> candidates = before.preferences(request, placed).candidates(needed);
+
+            final String where = "seed %d, %s beside %s".formatted(seed, request, placed);
+            assertThat(candidates).as(where).contains(chosen).containsAll(drawn);
+            if (!drawn.isEmpty()) {
+                assertThat(chosen).as(where).isEqualTo(Collections.min(drawn, byLoad));
+                contests += byLoad.compare(chosen, Collections.max(drawn, byLoad)) < 0 ? 1 : 0;
+            }
+            placed.add(chosen.id());
+        }
+    }
+}
