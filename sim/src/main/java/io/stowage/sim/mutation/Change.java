@@ -24,9 +24,6 @@ sealed interface Change {
     /** One number in place of another, all others stay. */
     record Instead(int of, int value) implements Change {}
 
-    /** True for false and false for true. */
-    record Negated() implements Change {}
-
     /** The nanoseconds of the machine's clock, which the engine must never look at. */
     record Clock() implements Change {}
 
@@ -62,7 +59,6 @@ sealed interface Change {
                 code.dup().loadConstant(of).if_icmpne(other);
                 code.pop().loadConstant(value).labelBinding(other);
             }
-            case Negated() -> code.iconst_1().ixor();
             case WithoutLast() -> withoutLast(code);
             case Clock() -> {
                 pop(code, kind);

@@ -11,19 +11,7 @@ import java.util.List;
  * @param edit     of the engine.
  */
 record EngineFault(String name, Law law, String sentence, ClassEdit edit) implements Fault {
-    private static final String ENGINE = "io.stowage.engine.";
-
-    /** Names the method of the faults to come: its class below the engine's package, and the method. */
-    static Part in(final String className, final String methodName) {
-        return new Part(className, methodName);
-    }
-
-    /** Where a fault stands. */
-    record Part(String className, String methodName) {
-        EngineFault fault(final String name, final Law law, final String sentence, final Edit... edits) {
-            return new EngineFault(name, law, sentence, new ClassEdit(ENGINE + className, methodName, List.of(edits)));
-        }
-    }
+    static final String ENGINE = "io.stowage.engine.";
 
     @Override
     public String place() {

@@ -36,20 +36,7 @@ public final class MutationCheck {
 
     /** All faults there are: those of the engine by law, then those of the world around it. */
     public static List<Fault> faults() {
-        return Stream.of(
-                        SpaceFaults.all(),
-                        ReportFaults.all(),
-                        DeltaFaults.all(),
-                        RepositionFaults.all(),
-                        SlotFaults.all(),
-                        LimitFaults.all(),
-                        PlacementFaults.all(),
-                        StateFaults.all(),
-                        FencingFaults.all(),
-                        SumFaults.all(),
-                        LifeFaults.all(),
-                        WorldFault.all())
-                .flatMap(List::stream)
+        return Stream.concat(FaultTable.all().stream(), WorldFault.all().stream())
                 .toList();
     }
 

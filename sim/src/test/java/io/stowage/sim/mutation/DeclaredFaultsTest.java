@@ -91,6 +91,14 @@ class DeclaredFaultsTest {
                 .hasMessage("a mutation check needs at least one seed and one step; found 0 and 10");
     }
 
+    @Test
+    void shouldNameTheLineOfTheTableThatItCannotRead() {
+        final String line = "typo | S1 | space.Reports.replace | result of Math.max: nought | It is wrong.";
+
+        assertThatThrownBy(() -> FaultTable.fault(line))
+                .hasMessage("faults.txt: cannot read 'nought', in the line: " + line);
+    }
+
     private static String alone(final MutationResult result) {
         return Objects.requireNonNull(result.alone(), result::toString).check();
     }
