@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.SpaceTwin.Amount;
-import io.stowage.engine.SpaceTwin.Place;
+import io.stowage.engine.SpaceWire.Place;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.model.space.Amount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

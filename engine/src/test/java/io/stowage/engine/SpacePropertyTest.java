@@ -4,31 +4,45 @@ import static io.stowage.engine.EngineFixture.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.SpaceTwin.Amount;
-import io.stowage.engine.SpaceTwin.Place;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.SpaceWire.Place;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.model.space.Amount;
+import io.stowage.model.space.KeepAlive;
+import io.stowage.model.space.LimitRules;
+import io.stowage.model.space.RowKey;
+import io.stowage.model.space.SegmentKind;
+import io.stowage.model.space.Space;
+import io.stowage.model.space.SpaceModel;
+import io.stowage.model.space.Terms;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random commands of all kinds in all classes, on chunks that are soon full: whatever is taken, the engine's view is that of the
- * naive twin; whatever is refused changes nothing; and the twin knows which of the two must happen.
+ * naive model; whatever is refused changes nothing; and the model knows which of the two must happen.
  */
 class SpacePropertyTest {
     private static final int STEPS = 300;
     private static final int CHUNKS = 5;
     private static final int EMS = 3;
 
-    private final SpaceTwin twin = new SpaceTwin();
+    private final SpaceModel model = new SpaceModel();
     private final long[] version = {0, 1, 1, 1};
     private final long[] lastVersion = new long[EMS + 1];
     private final long[] incarnation = {0, 1, 1, 1};
@@ -74,7 +88,6 @@ class SpacePropertyTest {
         set(wire, ConfigKey.PRIORITIZED_SHARE_PPM, 400_000);
         for (int i = 1; i <= CHUNKS; i++) {
             assertThat(wire.fixture.healthyChunk(i, 1)).isEqualTo(i);
-            twin.chunk(i);
             fences.add(new ArrayList<>(List.of(-1L)));
             keepAlive(wire, i, -1, Map.of(0, new long[] {6_000 * MIB, 0, 0, 0}, 1, new long[] {4_000 * MIB, 0, 0, 0}));
         }
@@ -85,11 +98,12 @@ class SpacePropertyTest {
 
     private void set(final SpaceWire wire, final ConfigKey key, final long value) {
         assertThat(wire.fixture.setConfig(key, value)).isEqualTo(ResultCode.OK);
-        twin.setting(key, value);
+        model.configure(key, value);
     }
 
     private void connect(final SpaceWire wire, final int em) {
         assertThat(wire.fixture.connectEm(em, incarnation[em])).isEqualTo(ResultCode.OK);
+        model.connected(em, incarnation[em]);
         seen(wire, em);
     }
 
@@ -115,7 +129,6 @@ class SpacePropertyTest {
         } else if (roll < 99) {
             incarnation[em]++;
             connect(wire, em);
-            twin.restart(em);
         } else {
             remove(wire, em);
         }
@@ -140,7 +153,7 @@ class SpacePropertyTest {
         final List<Integer> fitting = new ArrayList<>();
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
             final boolean excluded = item.exclude.length > 0 && item.exclude[0] == chunk;
-            if (!excluded && twin.fits(new Place(chunk, wish.spaceClass()), item.bytes, protects)) {
+            if (!excluded && fits(new Place(chunk, wish.spaceClass()), item.bytes, protects, false)) {
                 fitting.add(chunk);
             }
         }
@@ -159,7 +172,7 @@ class SpacePropertyTest {
             assertThat(granted.bytes()).isEqualTo(item.bytes);
             final int chunk = granted.chunks().getFirst();
             assertThat(fitting).contains(chunk);
-            twin.reserve(em, version[em], new Place(chunk, wish.spaceClass()), new Amount(1, item.bytes, 0, 0));
+            model.reserve(em, version[em], key(new Place(chunk, wish.spaceClass())), new Amount(1, item.bytes, 0, 0));
         }
     }
 
@@ -171,7 +184,7 @@ class SpacePropertyTest {
         item.replace = wish.chunk() % CHUNKS + 1;
         final boolean recover = random.nextBoolean();
         item.existing = new int[] {item.replace % CHUNKS + 1};
-        final boolean fits = twin.fits(wish, item.bytes, recover);
+        final boolean fits = fits(wish, item.bytes, recover, true);
 
         final ResultCode result = wire.reposition(
                 em, incarnation[em], version[em], recover ? RepositionKind.RECOVER : RepositionKind.MIGRATE, item);
@@ -182,26 +195,26 @@ class SpacePropertyTest {
         if (result == ResultCode.OK) {
             final Place chosen = new Place(moved.destination(), wish.spaceClass());
             assertThat(chosen.chunk()).isNotIn(item.replace, item.existing[0]);
-            assertThat(twin.fits(chosen, item.bytes, recover)).isTrue();
-            twin.reserve(em, version[em], chosen, new Amount(0, 0, 1, item.bytes));
+            assertThat(fits(chosen, item.bytes, recover, true)).isTrue();
+            model.reserve(em, version[em], key(chosen), new Amount(0, 0, 1, item.bytes));
         } else {
             assertThat(fits).isFalse();
         }
     }
 
     private void free(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final Map<Place, Amount> rows = twin.pending(em).getOrDefault(version[em], Map.of());
+        final Map<Place, Amount> rows = byPlace(model.pending(em).getOrDefault(version[em], Map.of()));
         final Place place = rows.isEmpty() || random.nextInt(8) == 0
                 ? place(random)
                 : List.copyOf(rows.keySet()).get(random.nextInt(rows.size()));
-        final Amount reserved = twin.reserved(em, version[em], place);
+        final Amount reserved = rows.getOrDefault(place, Amount.NONE);
         final boolean rx = reserved.segments() == 0 == random.nextInt(5) > 0;
         final long segments = Math.max(1, rx ? reserved.rxSegments() : reserved.segments());
         final int count = random.nextInt(4) == 0 ? random.nextInt(1, 4) : (int) segments;
         final long all = rx ? reserved.rxBytes() : reserved.bytes();
         final long bytes = random.nextInt(5) == 0 || all == 0 ? size(random) : Math.max(1, all / segments);
         final Amount given = rx ? new Amount(0, 0, count, count * bytes) : new Amount(count, count * bytes, 0, 0);
-        final boolean fits = twin.canGiveBack(em, version[em], place, given);
+        final boolean fits = reserved.minus(given).isWhole();
         final List<Integer> chunks = java.util.Collections.nCopies(count, place.chunk());
         final long hash = wire.fixture.engine.stateHash();
 
@@ -211,7 +224,7 @@ class SpacePropertyTest {
 
         if (fits) {
             assertThat(result).isEqualTo(ResultCode.OK);
-            twin.giveBack(em, version[em], place, given);
+            model.free(em, version[em], key(place), given);
             seen(wire, em);
         } else {
             assertThat(result).isEqualTo(ResultCode.CONFLICT);
@@ -222,10 +235,10 @@ class SpacePropertyTest {
 
     private void report(final SpaceWire wire, final SplittableRandom random, final int em) {
         final long reported = version[em] + 1;
-        final Map<Place, Amount> rows = new HashMap<>(twin.rows(em));
+        final Map<Place, Amount> rows = byPlace(model.reported(em));
         rows.keySet().removeIf(place -> random.nextInt(5) == 0);
-        for (final Map<Place, Amount> open : twin.pending(em).values()) {
-            open.forEach((place, amount) -> rows.merge(place, amount, Amount::plus));
+        for (final Map<RowKey, Amount> open : model.pending(em).values()) {
+            byPlace(open).forEach((place, amount) -> rows.merge(place, amount, Amount::plus));
         }
         for (int i = random.nextInt(3); i > 0; i--) {
             final long segments = random.nextInt(3);
@@ -250,7 +263,8 @@ class SpacePropertyTest {
         }
         assertThat(wire.end(em, incarnation[em], reported, all.size(), SpaceWire.checksum(all)))
                 .isEqualTo(ResultCode.OK);
-        twin.report(em, reported, rows);
+        model.report(
+                em, reported, all.stream().collect(Collectors.toMap(row -> key(row.getKey()), Map.Entry::getValue)));
         lastVersion[em] = reported;
         version[em] = random.nextInt(4) == 0 ? reported + 1 : reported;
         if (version[em] > reported) {
@@ -259,13 +273,14 @@ class SpacePropertyTest {
     }
 
     private void delta(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final List<Place> places = List.copyOf(twin.rows(em).keySet());
+        final Map<Place, Amount> reported = byPlace(model.reported(em));
+        final List<Place> places = List.copyOf(reported.keySet());
         final List<Map.Entry<Place, Amount>> rows = new ArrayList<>();
         for (int i = random.nextInt(1, 4); i > 0; i--) {
             final Place place = places.isEmpty() || random.nextInt(10) == 0
                     ? place(random)
                     : places.get(random.nextInt(places.size()));
-            rows.add(Map.entry(place, change(random, twin.rows(em).getOrDefault(place, Amount.NONE))));
+            rows.add(Map.entry(place, change(random, reported.getOrDefault(place, Amount.NONE))));
         }
         final long hash = wire.fixture.engine.stateHash();
         final List<Map.Entry<Place, Amount>> meant = new ArrayList<>();
@@ -289,13 +304,27 @@ class SpacePropertyTest {
                 result = wire.delta(em, incarnation[em], version[em], rows, -1);
             }
         }
-        if (twin.delta(em, meant)) {
+        if (canBear(reported, meant)) {
             assertThat(result).as("%s", meant).isEqualTo(ResultCode.OK);
+            meant.forEach(row -> model.delta(em, key(row.getKey()), row.getValue()));
             seen(wire, em);
         } else {
             assertThat(result).as("%s", meant).isEqualTo(ResultCode.LEDGER_MISMATCH);
             assertThat(wire.fixture.engine.stateHash()).isEqualTo(hash);
         }
+    }
+
+    /** Each change in its turn leaves its row whole, and thick and thin together do not grow. */
+    private static boolean canBear(final Map<Place, Amount> reported, final List<Map.Entry<Place, Amount>> changes) {
+        final Map<Place, Amount> rows = new HashMap<>(reported);
+        final Map<Place, Long> growth = new HashMap<>();
+        for (final Map.Entry<Place, Amount> change : changes) {
+            if (!rows.merge(change.getKey(), change.getValue(), Amount::plus).isWhole()) {
+                return false;
+            }
+            growth.merge(thick(change.getKey()), change.getValue().allBytes(), Long::sum);
+        }
+        return growth.values().stream().allMatch(bytes -> bytes <= 0);
     }
 
     /** Mostly a change that the row can bear. */
@@ -345,32 +374,35 @@ class SpacePropertyTest {
         assertThat(wire.keepAlive(chunk, fence, 0, tiers)).isEqualTo(ResultCode.OK);
         final long position = wire.fixture.engine.position();
         assertThat(wire.fence()).isEqualTo(position);
-        final Map<Integer, long[]> told = new HashMap<>(tiers);
-        twin.keepAlive(chunk, fence, position, told);
+        final Map<Tier, KeepAlive.TierReading> told = new EnumMap<>(Tier.class);
+        tiers.forEach((tier, bytes) -> told.put(
+                Tier.get(tier.shortValue()), new KeepAlive.TierReading(bytes[0], bytes[1], bytes[2], bytes[3])));
+        model.keepAlive(new KeepAlive(chunk, position, fence, told));
         fences.get(chunk).add(position);
     }
 
     private void remove(final SpaceWire wire, final int em) {
         assertThat(wire.fixture.removeEm(em)).isEqualTo(ResultCode.OK);
-        twin.remove(em);
+        model.removeExtentManager(em);
         lastVersion[em] = 0;
         connect(wire, em);
     }
 
     private void compare(final SpaceWire wire, final String where) {
+        model.verify();
         final Map<List<Integer>, List<Long>> views = new SpaceViews(wire.fixture).views();
         final long[] capacity = new long[2];
         final long[] allocated = new long[2];
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
             for (int tier = 0; tier < 2; tier++) {
-                final List<Long> expected = new ArrayList<>(twin.view(chunk, tier));
+                final List<Long> expected = view(chunk, Tier.get((short) tier));
                 capacity[tier] += expected.getFirst();
                 allocated[tier] += expected.get(3);
-                expected.add(twin.segments(chunk, tier));
                 final List<Long> seen = views.get(List.of(chunk, tier));
                 if (seen == null) {
-                    assertThat(twin.offers(chunk, tier)).as(where).isFalse();
-                    assertThat(twin.allocated(chunk, tier)).as(where).isZero();
+                    final Space space = model.space(chunk, Tier.get((short) tier));
+                    assertThat(space.offered()).as(where).isFalse();
+                    assertThat(space.allocated()).as(where).isZero();
                 } else if (!seen.equals(expected)) {
                     assertThat(seen)
                             .as("%s, chunk %d, tier %d", where, chunk, tier)
@@ -390,18 +422,66 @@ class SpacePropertyTest {
         for (int em = 1; em <= EMS; em++) {
             final List<Long> expected = List.of(
                     lastVersion[em],
-                    twin.pending(em).values().stream()
+                    model.pending(em).values().stream()
                             .flatMap(rows -> rows.values().stream())
-                            .mapToLong(row -> row.bytes() + row.rxBytes())
+                            .mapToLong(Amount::allBytes)
                             .sum(),
-                    twin.rows(em).values().stream()
-                            .mapToLong(row -> row.bytes() + row.rxBytes())
+                    model.reported(em).values().stream()
+                            .mapToLong(Amount::allBytes)
                             .sum(),
-                    (long) twin.rows(em).size(),
-                    (long) twin.pending(em).size(),
+                    (long) model.reported(em).size(),
+                    (long) model.pending(em).size(),
                     lastSeen[em]);
             assertThat(ems.get(em)).as("%s, extent manager %d", where, em).isEqualTo(expected);
         }
+    }
+
+    /** What {@link SpaceViews#views} must show. */
+    private List<Long> view(final int chunk, final Tier tier) {
+        final long capacity = model.capacity(chunk, tier);
+        final long total = model.total(chunk, tier);
+        final List<Long> view = new ArrayList<>(List.of(
+                capacity, total, total - capacity, model.terms(chunk, tier).allocated()));
+        for (final Priority priority : List.of(Priority.NORMAL, Priority.PRIORITIZED)) {
+            final Terms terms = model.terms(chunk, tier, priority);
+            view.addAll(List.of(terms.thick(), terms.thickPending(), terms.thickRx()));
+            view.addAll(List.of(terms.thinUsed(), terms.thinNewFresh(), terms.thinNewAging()));
+            view.addAll(List.of(terms.thinPending(), terms.thinRx(), terms.thinNominal()));
+        }
+        view.add(IntStream.rangeClosed(1, EMS)
+                .mapToObj(model::reported)
+                .flatMap(rows -> rows.entrySet().stream())
+                .filter(row -> row.getKey().chunk() == chunk && row.getKey().tier() == tier)
+                .mapToLong(row -> row.getValue().segments() + row.getValue().rxSegments())
+                .sum());
+        return view;
+    }
+
+    private boolean fits(final Place place, final long bytes, final boolean protects, final boolean isReposition) {
+        final SegmentKind kind = key(place).kind();
+        return new LimitRules(model.settings(), kind, protects, isReposition)
+                .fits(model.space(place.chunk(), kind.tier()), bytes);
+    }
+
+    private static RowKey key(final Place place) {
+        return new RowKey(
+                place.chunk(),
+                Tier.get((short) SpaceClass.tier(place.spaceClass())),
+                SpaceClass.isThin(place.spaceClass()) ? Provision.THIN : Provision.THICK,
+                Priority.get((short) SpaceClass.priority(place.spaceClass())));
+    }
+
+    private static Map<Place, Amount> byPlace(final Map<RowKey, Amount> rows) {
+        final Map<Place, Amount> byPlace = new HashMap<>();
+        rows.forEach((key, amount) -> byPlace.put(
+                new Place(
+                        key.chunk(),
+                        SpaceClass.of(
+                                key.tier().value(),
+                                key.provision().value(),
+                                key.priority().value())),
+                amount));
+        return byPlace;
     }
 
     private static int take(final Engine engine, final ExpandableArrayBuffer target) {

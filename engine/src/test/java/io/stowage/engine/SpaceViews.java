@@ -18,7 +18,7 @@ final class SpaceViews {
         header = fixture.headerEncoder;
     }
 
-    /** Views by chunk and tier, as {@link SpaceTwin#view}; behind them the segments of the chunk. */
+    /** Views by chunk and tier, each: capacity, total, failed, allocated, the nine terms of either priority, segments. */
     Map<List<Integer>, List<Long>> views() {
         fixture.query(buffer -> {
             final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, header);

@@ -11,8 +11,7 @@ import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SegmentRowsWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
-import io.stowage.engine.SpaceTwin.Amount;
-import io.stowage.engine.SpaceTwin.Place;
+import io.stowage.model.space.Amount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +21,9 @@ import org.agrona.MutableDirectBuffer;
 
 /** Commands about space in all classes, sent through a fixture; what its own words cannot say. */
 final class SpaceWire {
+    /** Where segments stand. */
+    record Place(int chunk, int spaceClass) {}
+
     final EngineFixture fixture;
     private final MessageHeaderEncoder header;
     private final KeepAliveWriter alive = new KeepAliveWriter();

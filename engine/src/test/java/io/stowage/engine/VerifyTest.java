@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.RepositionKind;
-import io.stowage.engine.SpaceTwin.Amount;
-import io.stowage.engine.SpaceTwin.Place;
 import io.stowage.engine.SpaceWire.Item;
+import io.stowage.engine.SpaceWire.Place;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.table.Damage;
 import io.stowage.engine.table.RowTable;
+import io.stowage.model.space.Amount;
 import java.util.List;
 import java.util.Map;
 import org.agrona.ExpandableArrayBuffer;

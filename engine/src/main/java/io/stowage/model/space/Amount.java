@@ -42,6 +42,11 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes) {
         return segments < 0 || bytes < 0 || rxSegments < 0 || rxBytes < 0;
     }
 
+    /** Whether a row can be like this: nothing is below zero, segments have bytes, and bytes have segments. */
+    public boolean isWhole() {
+        return !isNegative() && (segments == 0) == (bytes == 0) && (rxSegments == 0) == (rxBytes == 0);
+    }
+
     /** Whether nothing is there: true if all are zero. */
     public boolean isNone() {
         return equals(NONE);

@@ -1,6 +1,7 @@
 package io.stowage.model.space;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,14 +24,19 @@ final class Ledger {
         return pending.computeIfAbsent(version, absent -> new HashMap<>());
     }
 
+    /** Rows by version, of those that have any. */
+    NavigableMap<Long, Map<RowKey, Amount>> pending() {
+        pending.values().removeIf(Map::isEmpty);
+        return pending;
+    }
+
     /** What an incarnation before has reserved is settled by the next report, whatever its version: it counts as lower than any. */
     void connected(final long newIncarnation) {
         if (newIncarnation > incarnation) {
             incarnation = newIncarnation;
-            final Map<RowKey, Amount> left = dropBelow(Long.MAX_VALUE);
-            if (!left.isEmpty()) {
-                pending.put(Long.MIN_VALUE, left);
-            }
+            final List<Map<RowKey, Amount>> left = List.copyOf(pending.values());
+            pending.clear();
+            left.forEach(rows -> pending.put(Long.MIN_VALUE + pending.size(), rows));
         }
     }
 

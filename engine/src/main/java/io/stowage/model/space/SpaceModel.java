@@ -4,6 +4,7 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -61,8 +62,7 @@ public final class SpaceModel {
 
     /** What a chunk may tell of a tier that must not grow: the same with no more than the total that was told last. */
     public KeepAlive.TierReading cutToKnown(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
-        final long total = Math.min(
-                reading.total(), offers(chunk, tier) ? measuredTier(chunk, tier).total() : 0);
+        final long total = Math.min(reading.total(), total(chunk, tier));
         return new KeepAlive.TierReading(
                 total, Math.min(reading.failed(), total), reading.thinUsedNormal(), reading.thinUsedPrioritized());
     }
@@ -176,6 +176,21 @@ public final class SpaceModel {
         if (!reported.equals(reportedAnew) || !pending.equals(pendingAnew)) {
             throw new IllegalStateException("the sums of the model are not what its rows say");
         }
+    }
+
+    /** The rows of an extent manager's last report, with the deltas since. */
+    public Map<RowKey, Amount> reported(final int em) {
+        return Collections.unmodifiableMap(ledger(em).reported());
+    }
+
+    /** What an extent manager has reserved and no report covers, by space version. */
+    public Map<Long, Map<RowKey, Amount>> pending(final int em) {
+        return Collections.unmodifiableMap(ledger(em).pending());
+    }
+
+    /** Bytes that the chunk last told, failed ones too. */
+    public long total(final int chunk, final Tier tier) {
+        return offers(chunk, tier) ? measuredTier(chunk, tier).total() : 0;
     }
 
     /** Valid capacity that the chunk last told, bytes. */
