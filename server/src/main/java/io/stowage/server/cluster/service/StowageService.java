@@ -118,7 +118,8 @@ public final class StowageService implements ClusteredService {
             final ClusterReplies begun = new ClusterReplies(
                     started, sessions, ctx.sessions(), door == null ? null : door.link(), host.errorHandler());
             replies = begun;
-            handshake = new ClusterHandshake(ctx.clusterId(), ctx.memberId(), ctx.maxCommandBytes(), begun);
+            handshake =
+                    new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), ctx.maxCommandBytes(), begun);
             counters = new MemberCounters(started.aeron(), host.status());
             chunkFeed = door == null
                     ? null
@@ -254,9 +255,9 @@ public final class StowageService implements ClusteredService {
         try {
             figures.role(newRole);
             if (newRole == Cluster.Role.LEADER) {
-                coordinator().leaderChange().lead();
+                coordinator().lead();
             } else {
-                coordinator().leaderChange().follow();
+                coordinator().follow();
             }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -280,7 +281,7 @@ public final class StowageService implements ClusteredService {
             }
             figures.leaderMember(leaderMemberId);
             this.leadershipTermId = leadershipTermId;
-            coordinator().leaderChange().beginTerm(leaderMemberId, leadershipTermId, logPosition);
+            coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
             if (engine.isStarted()) {
                 // By the new leader's clock: that of the one before may have been hours ahead, and the next tick as far
                 // away.
