@@ -2,8 +2,10 @@ package io.stowage.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.explain.Explanation;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.CriticalHosts;
 import io.stowage.model.placement.LoadRules;
@@ -22,7 +24,12 @@ import org.junit.jupiter.api.Test;
  */
 class EveryStepTest {
     private static final int TOPOLOGIES = Boolean.getBoolean("stowage.long") ? 2_000 : 100;
-    private static final int REQUESTS = 12;
+    private static final int REQUESTS = 20;
+    private static final int THIN_REQUESTS = 8;
+
+    /** Asked first in each cluster: odd requests seldom meet a sparse chunk while there is still a choice. */
+    private static final TwinRequest THIN =
+            TwinRequest.replicas(1, 1).of(Purpose.NEW, SpaceClass.of(SpaceClass.CAPACITY, 1, 0));
 
     private int contests;
 
@@ -35,7 +42,9 @@ class EveryStepTest {
                 final ClusterReader reader = new ClusterReader(wire);
                 for (int i = 0; i < REQUESTS; i++) {
                     final TwinCluster before = reader.read();
-                    final TwinRequest request = OddRequest.make(before, random).times(1);
+                    final TwinRequest request = i < THIN_REQUESTS
+                            ? THIN
+                            : OddRequest.make(before, random).times(1);
                     final Explanation told = wire.explain(request);
                     if (told.result() == ResultCode.OK) {
                         follow(
