@@ -9,9 +9,9 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.ChunkMetric;
-import io.stowage.server.admin.ClusterMetric;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.Metric;
+import io.stowage.server.admin.Metrics;
 import io.stowage.sim.log.LogEntry;
 import io.stowage.sim.scenario.EngineTarget;
 import io.stowage.sim.scenario.ScenarioRunner;
@@ -47,6 +47,7 @@ class ClusterMetricsTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final HostStatus status = new HostStatus();
+    private int answered;
 
     @AfterEach
     void close() {
@@ -74,7 +75,7 @@ class ClusterMetricsTest {
         }
 
         final List<String> names = Stream.concat(
-                        Stream.of(ClusterMetric.values()),
+                        Metrics.ofCluster().stream(),
                         Stream.of(ChunkMetric.values())
                                 .flatMap(metric ->
                                         Stream.of(ChunkMetric.Scope.values()).map(metric::of)))
@@ -83,6 +84,26 @@ class ClusterMetricsTest {
         assertThat(names)
                 .allSatisfy(name ->
                         assertThat(seen.getOrDefault(name, Set.of())).as(name).hasSizeGreaterThan(1));
+    }
+
+    @Test
+    void shouldTellWhatHealthFindsAndAskTheEngineForEachListingOnce() throws IOException {
+        status.leadsWhen(() -> true);
+        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+                AdminServer server =
+                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+            logOf(MANUAL.resolve("silent-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+            status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
+
+            assertThat(page(engine, server.url() + "/metrics").lines())
+                    .contains(
+                            "stowage_finding{code=\"CHUNK_LOST\",level=\"warn\"} 1.0",
+                            "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0")
+                    .noneMatch(line -> line.contains("MEMBER_SILENT"));
+            assertThat(answered)
+                    .as("status, headroom, troubles, extent managers, chunks, nodes, pools, space")
+                    .isEqualTo(8);
+        }
     }
 
     private static List<Path> scenarios() throws IOException {
@@ -110,6 +131,8 @@ class ClusterMetricsTest {
         while (!answer.isDone()) {
             if (status.queries().answer(engine) == 0) {
                 LockSupport.parkNanos(PAUSE_NS);
+            } else {
+                answered++;
             }
         }
         assertThat(answer.join().statusCode()).isEqualTo(200);

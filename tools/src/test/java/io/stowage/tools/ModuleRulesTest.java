@@ -37,7 +37,7 @@ class ModuleRulesTest {
         "model,  engine client server sim tools probe",
         "engine, model client server sim tools probe",
         "client, engine server sim tools probe",
-        "server, model client sim tools",
+        "server, model sim tools",
         "sim,    server tools probe",
     })
     void shouldUseOnlyWhatIsBelow(final String module, final String above) {
@@ -50,6 +50,20 @@ class ModuleRulesTest {
                     .resideInAPackage("io.stowage." + other + "..")
                     .check(STOWAGE);
         }
+    }
+
+    /** What serves clients shares no code with them but the schema's. */
+    @Test
+    void shouldUseTheSdkInAServerOnlyToTellOfTheState() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.stowage.server..")
+                .and()
+                .resideOutsideOfPackages("io.stowage.server.admin", "io.stowage.server.health")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.stowage.client..")
+                .check(STOWAGE);
     }
 
     @Test

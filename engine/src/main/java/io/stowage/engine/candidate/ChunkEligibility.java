@@ -1,10 +1,9 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.codecs.AdminState;
-import io.stowage.codecs.Health;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
 
 /** Whether a chunk may take a segment, of which size, and what it is weighed and compared by, as the tables tell it. */
 final class ChunkEligibility {
@@ -13,10 +12,10 @@ final class ChunkEligibility {
     private final SpaceLimits limits;
     private long extentBytes;
 
-    ChunkEligibility(final ChunkTable chunks, final ChunkSpaceTable space, final SpaceLimits limits) {
-        this.chunks = chunks;
-        this.space = space;
-        this.limits = limits;
+    ChunkEligibility(final Tables tables) {
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        limits = tables.limits;
     }
 
     /** Room that is ample: for a whole extent. */
@@ -26,9 +25,7 @@ final class ChunkEligibility {
 
     /** Whether a chunk takes new segments at all. */
     boolean isEligible(final int chunk) {
-        return chunks.adminState(chunk) == AdminState.IN_USE.value()
-                && chunks.health(chunk) == Health.HEALTHY.value()
-                && chunks.isolation(chunk) == 0;
+        return ChunkFilter.byState(chunks, chunk) == ChunkFilter.NONE;
     }
 
     /** Bits of the views of a tier that a chunk belongs in. */

@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.stowage.client.StowageException;
 import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.ChunkMetric.Scope;
@@ -22,17 +23,14 @@ final class HostMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(HostMetrics.class);
     private static final double NS_PER_SECOND = 1e9;
 
-    /** So much longer than it held up the engine the last measurement of the pools is told again. */
-    private static final int REST = 100;
-
     private final HostStatus status;
     private final String version;
-    private MetricPage pools = new MetricPage();
-    private long nextPoolsNs = System.nanoTime();
+    private final StateReader reader;
 
     HostMetrics(final HostStatus status, final String version) {
         this.status = status;
         this.version = version;
+        reader = new StateReader(status.queries());
     }
 
     /** The host itself, the cluster, and its chunks summed by rack and pool. */
@@ -40,9 +38,9 @@ final class HostMetrics {
         return () -> {
             final MetricPage page = new MetricPage();
             final ServerCounters counters = status.counters();
-            page.add(HostMetric.INFO, 1, version, Objects.toString(status.cluster(), ""));
-            page.add(HostMetric.READY, status.obstacle().isEmpty() ? 1 : 0);
-            page.add(HostMetric.LEADS, status.isLeading() ? 1 : 0);
+            page.add(Metrics.INFO, 1, version, Objects.toString(status.cluster(), ""));
+            page.add(Metrics.READY, status.obstacle().isEmpty() ? 1 : 0);
+            page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
             if (counters != null) {
                 addCounters(page, counters);
             }
@@ -67,7 +65,8 @@ final class HostMetrics {
     private static void addCounters(final MetricPage page, final ServerCounters counters) {
         for (final ServerCounter counter : ServerCounter.values()) {
             final long value = counters.get(counter);
-            page.add(counter, counter.metricName().endsWith("_seconds") ? value / NS_PER_SECOND : (double) value);
+            final Metric metric = counter.metric();
+            page.add(metric, metric.metricName().endsWith("_seconds") ? value / NS_PER_SECOND : (double) value);
         }
     }
 
@@ -75,7 +74,7 @@ final class HostMetrics {
         final double seconds =
                 (counters.get(ServerCounter.JOURNAL_TIME) + counters.get(ServerCounter.APPLY_TIME)) / NS_PER_SECOND;
         return new HistogramSnapshot(
-                new MetricMetadata(HostMetric.BATCH_TIME.metricName(), HostMetric.BATCH_TIME.description()),
+                new MetricMetadata(Metrics.BATCH_TIME.metricName(), Metrics.BATCH_TIME.description()),
                 List.of(new HistogramDataPointSnapshot(
                         status.batchTimes().buckets(), seconds, Labels.EMPTY, Exemplars.EMPTY, 0)));
     }
@@ -87,29 +86,19 @@ final class HostMetrics {
             return;
         }
         final MetricPage read = new MetricPage();
-        final ClusterPage state = new ClusterPage(new StateReader(status.queries(), cluster), read);
+        final ClusterPage state = new ClusterPage(reader.look(cluster), read);
         try {
             if (scope == Scope.RACK) {
+                state.addFindings();
                 state.addCluster();
-                measurePools(cluster);
-                read.addAll(pools);
+                state.addEms();
+                state.addPools();
             }
             state.addChunks(scope);
             page.addAll(read);
-        } catch (final StateReader.NotAnsweredException e) {
-            pools = new MetricPage();
+        } catch (final StowageException e) {
+            reader.forgetPools();
             LOGGER.warn("the metrics lack the cluster's figures this time: {}", e.getMessage());
-        }
-    }
-
-    private void measurePools(final UUID cluster) {
-        final long startNs = System.nanoTime();
-        if (startNs - nextPoolsNs >= 0) {
-            final MetricPage measured = new MetricPage();
-            new ClusterPage(new StateReader(status.queries(), cluster), measured).addPools();
-            pools = measured;
-            final long endNs = System.nanoTime();
-            nextPoolsNs = endNs + REST * (endNs - startNs);
         }
     }
 }
