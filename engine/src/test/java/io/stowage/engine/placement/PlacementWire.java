@@ -1,6 +1,7 @@
 package io.stowage.engine.placement;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
@@ -9,6 +10,8 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.LogPosition;
+import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
@@ -174,7 +177,14 @@ final class PlacementWire implements AutoCloseable {
         local.require(local.reportEnd(em(FILLING_EM), 1, rows.size(), checksum));
     }
 
-    TwinOutcome reserve(final TwinRequest wanted) {
+    /** Reserves, and tells how the engine chose. */
+    Explanation explain(final TwinRequest wanted) {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(wanted);
+        return engine.explain(
+                LogPosition.after(engine.position(), length), local.nowMs(), 7, local.buffer(), 0, length, 0);
+    }
+
+    private int encode(final TwinRequest wanted) {
         final ReserveForAllocationWriter allocation = local.allocation(em(EM), 1);
         allocation
                 .item(wanted.spaceClass())
@@ -191,7 +201,11 @@ final class PlacementWire implements AutoCloseable {
                 .strictSpread(wanted.strict() ? BooleanType.TRUE : BooleanType.FALSE);
         wanted.excluded().forEach(allocation::exclude);
         wanted.existing().forEach(allocation::existing);
-        local.submit(allocation.encodedLength());
+        return allocation.encodedLength();
+    }
+
+    TwinOutcome reserve(final TwinRequest wanted) {
+        local.submit(encode(wanted));
         final TwinOutcome outcome = outcome();
         if (outcome.extents() > 0 && !wanted.protects()) {
             widths.merge(wanted.poolAndTier(), wanted.segmentsInAll(), Math::max);
