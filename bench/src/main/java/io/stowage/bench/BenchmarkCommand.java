@@ -1,7 +1,7 @@
 package io.stowage.bench;
 
-import io.stowage.bench.output.Json;
 import io.stowage.bench.output.Report;
+import io.stowage.bench.output.ReportJson;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -26,7 +26,7 @@ abstract class BenchmarkCommand<R extends Report> implements Callable<Integer> {
     public final Integer call() {
         final R report = measure(System.err);
         final PrintWriter out = spec.commandLine().getOut();
-        out.println(json ? Json.text(report) : report.text());
+        out.println(json ? ReportJson.text(report) : report.text());
         out.flush();
         afterPrinting(report);
         return report.hasFailed() ? 1 : 0;

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.load.ReportingManagers;
@@ -57,7 +57,7 @@ final class BenchClients implements AutoCloseable {
     /** Registers and fills a fleet, and gives back the ids of its chunks. */
     int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
-            return new Fleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
+            return new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
                     .build(shape, FILL_SHARE);
         }
     }

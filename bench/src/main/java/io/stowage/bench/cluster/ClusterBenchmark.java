@@ -2,7 +2,7 @@ package io.stowage.bench.cluster;
 
 import io.stowage.bench.BenchException;
 import io.stowage.bench.RunDirectory;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.load.Contest;
 import io.stowage.bench.load.EchoReplies;
@@ -73,7 +73,7 @@ public final class ClusterBenchmark {
         try (BenchClients clients = new BenchClients(options.idle(), MemberTimes.OF_TURNS.livenessNs());
                 BenchedCluster stowage = start(MemberKind.STOWAGE, "stowage", MemberTimes.OF_TURNS, null)) {
             clients.build(stowage, shape);
-            try (ClusterLink session = clients.stowage(stowage, Role.EXTENT_MANAGER, Fleet.MEASURED_EM)) {
+            try (ClusterLink session = clients.stowage(stowage, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
                 final Traffic toStowage = traffic(session, stowage);
                 answerBothKinds(toStowage);
                 replies = toStowage.replies();
@@ -186,7 +186,7 @@ public final class ClusterBenchmark {
     private Traffic traffic(final ClusterLink link, final BenchedCluster cluster) {
         return new Traffic(
                 link,
-                BenchClients.frames(Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
+                BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
                 options.idle().create(),
                 cluster::requireRunning);
     }

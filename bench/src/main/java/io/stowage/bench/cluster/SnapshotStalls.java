@@ -2,7 +2,7 @@ package io.stowage.bench.cluster;
 
 import io.aeron.cluster.ClusterTool;
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.load.Loop;
 import io.stowage.bench.load.Sample;
@@ -43,12 +43,12 @@ final class SnapshotStalls {
                 "bench: " + options.extentManagers() + " extent managers report on " + chunks.length + " chunks");
         long rows = 0;
         for (int i = 0; i < options.extentManagers(); i++) {
-            rows += clients.report(cluster, Fleet.FILLING_EM + 1 + i, chunks);
+            rows += clients.report(cluster, BenchFleet.FILLING_EM + 1 + i, chunks);
         }
-        try (ClusterLink link = clients.stowage(cluster, Role.EXTENT_MANAGER, Fleet.MEASURED_EM)) {
+        try (ClusterLink link = clients.stowage(cluster, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
             final Traffic traffic = new Traffic(
                     link,
-                    BenchClients.frames(Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
+                    BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
                     options.idle().create(),
                     cluster::requireRunning);
             return new SnapshotStalls(cluster, traffic).measure(options.snapshots(), chunks.length, rows, progress);

@@ -1,6 +1,6 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceReplyDecoder;
@@ -34,7 +34,7 @@ final class Load implements AutoCloseable {
         random = new SplittableRandom(options.seed());
         final FleetShape shape = new FleetShape(options.chunks());
         final int rows = options.ems() * options.chunks() * SpaceClass.COUNT;
-        local = Fleet.start(
+        local = BenchFleet.start(
                 new Limits(
                         options.chunks(),
                         shape.limits().domains(),
@@ -46,7 +46,7 @@ final class Load implements AutoCloseable {
                         rows),
                 options.seed(),
                 answers);
-        final Fleet fleet = new Fleet(local);
+        final BenchFleet fleet = new BenchFleet(local);
         chunkIds = new int[options.chunks()];
         chunks = new BusyChunk[options.chunks()];
         for (int i = 0; i < chunks.length; i++) {

@@ -1,7 +1,7 @@
 package io.stowage.bench.endurance;
 
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
-import io.stowage.bench.fleet.Fleet;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.SegmentRowsWriter;
@@ -44,14 +44,14 @@ final class Mischief {
     }
 
     private ResultCode free(final long version, final int chunk, final long bytes) {
-        final FreeWriter free = local.free(sender, false, version, Fleet.THICK, bytes);
+        final FreeWriter free = local.free(sender, false, version, BenchFleet.THICK, bytes);
         free.chunk(chunk);
         return local.submit(free.encodedLength());
     }
 
     private ResultCode remove(final long version, final int chunk, final int segments, final long bytes) {
         final SegmentRowsWriter rows = local.segments(sender, true, version);
-        rows.row(chunk, Fleet.THICK, segments, bytes);
+        rows.row(chunk, BenchFleet.THICK, segments, bytes);
         return local.submit(rows.encodedLength());
     }
 

@@ -63,7 +63,7 @@ public final class Frames {
             final long segmentBytes,
             final Grants grants,
             final int extents) {
-        identity.writeTo(free.wrap(buffer, false, 1, Fleet.THICK, segmentBytes), next(), em, 1);
+        identity.writeTo(free.wrap(buffer, false, 1, BenchFleet.THICK, segmentBytes), next(), em, 1);
         return length(grants.giveBack(free, extents));
     }
 

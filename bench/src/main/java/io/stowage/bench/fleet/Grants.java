@@ -28,7 +28,10 @@ public final class Grants {
 
     /** Ends a request with one item of thick extents, and returns its encoded length. */
     public static int ask(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
-        request.item(Fleet.THICK).extents(extents).segmentBytes(segmentBytes).replicas((short) REPLICAS);
+        request.item(BenchFleet.THICK)
+                .extents(extents)
+                .segmentBytes(segmentBytes)
+                .replicas((short) REPLICAS);
         return request.encodedLength();
     }
 

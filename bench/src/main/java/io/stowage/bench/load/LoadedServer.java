@@ -3,7 +3,7 @@ package io.stowage.bench.load;
 import io.aeron.Aeron;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.SessionContext;
@@ -84,21 +84,21 @@ final class LoadedServer implements AutoCloseable {
     /** Registers and fills the fleet over a session of an operator, and gives back the chunks' ids. The server must have its turn. */
     int[] build(final Aeron aeron, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
-            return new Fleet(new SessionCommander(operator, server.clusterId(), idle.create()))
+            return new BenchFleet(new SessionCommander(operator, server.clusterId(), idle.create()))
                     .build(shape, FILL_SHARE);
         }
     }
 
     /** Opens the session of the extent manager that is measured. The server must have its turn. */
     StowageClient connectExtentManager(final Aeron aeron) {
-        return StowageClient.connect(session(aeron, Role.EXTENT_MANAGER, Fleet.MEASURED_EM));
+        return StowageClient.connect(session(aeron, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM));
     }
 
     /** The commands of the extent manager that is measured, over a link; the check fails where the other end has. */
     Traffic traffic(final Link link, final Runnable healthCheck) {
         return new Traffic(
                 link,
-                new Frames(server.clusterId(), Role.EXTENT_MANAGER, Fleet.MEASURED_EM),
+                new Frames(server.clusterId(), Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
                 idle.create(),
                 healthCheck);
     }

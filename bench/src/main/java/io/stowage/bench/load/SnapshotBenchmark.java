@@ -3,7 +3,7 @@ package io.stowage.bench.load;
 import io.aeron.Aeron;
 import io.stowage.bench.BenchException;
 import io.stowage.bench.RunDirectory;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
@@ -78,7 +78,7 @@ public final class SnapshotBenchmark {
         progress.println("bench: " + options.extentManagers() + " extent managers report");
         long rows = 0;
         for (int i = 0; i < options.extentManagers(); i++) {
-            final int id = Fleet.FILLING_EM + 1 + i;
+            final int id = BenchFleet.FILLING_EM + 1 + i;
             rows += ReportingManagers.report(server.session(aeron, Role.EXTENT_MANAGER, id), chunks, IDLE.create());
         }
         return rows;

@@ -1,7 +1,7 @@
 package io.stowage.bench.load;
 
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.client.frame.FrameHandler;
@@ -164,10 +164,10 @@ public final class Traffic {
         final boolean isOdd = (sent & 1) == 1;
         isReservation = grants.extents() == 0 || (!isOdd && grants.extents() < MANY_GRANTS);
         if (isReservation) {
-            reserveLength = frames.reserve(buffer, Fleet.MEASURED_EM, 1, EXTENT_BYTES);
+            reserveLength = frames.reserve(buffer, BenchFleet.MEASURED_EM, 1, EXTENT_BYTES);
             waitingLength = reserveLength;
         } else {
-            freeLength = frames.free(buffer, Fleet.MEASURED_EM, EXTENT_BYTES, grants, 1);
+            freeLength = frames.free(buffer, BenchFleet.MEASURED_EM, EXTENT_BYTES, grants, 1);
             waitingLength = freeLength;
         }
     }

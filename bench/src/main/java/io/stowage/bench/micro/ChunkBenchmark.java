@@ -1,6 +1,6 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.codecs.KeepAliveReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -59,8 +59,8 @@ public class ChunkBenchmark implements ReplySink {
     @Setup(Level.Trial)
     public void build() {
         final FleetShape shape = new FleetShape(chunks);
-        local = Fleet.start(shape.limits());
-        ids = new Fleet(local).build(shape, FILL_SHARE);
+        local = BenchFleet.start(shape.limits());
+        ids = new BenchFleet(local).build(shape, FILL_SHARE);
         order = new int[chunks];
         fences = new long[chunks];
         capacities = new long[chunks];

@@ -1,6 +1,6 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.client.frame.CommandIdentity;
@@ -32,14 +32,14 @@ public class FrameCopyBenchmark {
     private static final long EXTENT_BYTES = 256L << 20;
 
     private final Frames frames =
-            new Frames(new CommandIdentity(Role.EXTENT_MANAGER, Fleet.MEASURED_EM, 1).cluster(1, 2));
+            new Frames(new CommandIdentity(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM, 1).cluster(1, 2));
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
     private final UnsafeBuffer reply = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
     private final UnsafeBuffer target = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReserveForAllocationReplyDecoder decoder = new ReserveForAllocationReplyDecoder();
     private final Grants grants = new Grants(1);
-    private final int requestLength = frames.reserve(request, Fleet.MEASURED_EM, 1, EXTENT_BYTES);
+    private final int requestLength = frames.reserve(request, BenchFleet.MEASURED_EM, 1, EXTENT_BYTES);
     private final int replyLength = encodeReply(reply);
 
     /** Encodes the frames; called by JMH. */
@@ -56,7 +56,7 @@ public class FrameCopyBenchmark {
     /** Encodes the request and decodes the reply. */
     @Benchmark
     public long encodeAndDecode() {
-        final int length = frames.reserve(request, Fleet.MEASURED_EM, 1, EXTENT_BYTES);
+        final int length = frames.reserve(request, BenchFleet.MEASURED_EM, 1, EXTENT_BYTES);
         header.wrap(reply, 0);
         decoder.wrapAndApplyHeader(reply, 0, header);
         long sum = length + decoder.header().correlationId();

@@ -1,6 +1,6 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.codecs.CommandReplyDecoder;
@@ -31,10 +31,10 @@ final class ReserveRig implements ReplySink, AutoCloseable {
     /** Room for {@code maxExtents} that were granted and not yet given back. */
     ReserveRig(final int chunks, final int maxExtents) {
         final FleetShape shape = new FleetShape(chunks);
-        local = Fleet.start(shape.limits());
-        final Fleet fleet = new Fleet(local);
+        local = BenchFleet.start(shape.limits());
+        final BenchFleet fleet = new BenchFleet(local);
         fleet.build(shape, FILL_SHARE);
-        em = fleet.as(Fleet.MEASURED_EM);
+        em = fleet.as(BenchFleet.MEASURED_EM);
         grants = new Grants(maxExtents);
     }
 
@@ -45,7 +45,7 @@ final class ReserveRig implements ReplySink, AutoCloseable {
 
     /** Gives the oldest extents back in one request. */
     void free(final int extents) {
-        local.submit(grants.giveBack(local.free(em, false, 1, Fleet.THICK, EXTENT_BYTES), extents), this);
+        local.submit(grants.giveBack(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), extents), this);
     }
 
     /** Recomputes every sum of the engine. */

@@ -1,6 +1,6 @@
 package io.stowage.bench.network;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.network.NetworkReport.Result;
 import io.stowage.bench.output.Numbers;
 import io.stowage.codecs.ChunkStateChangedDecoder;
@@ -44,7 +44,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
     private NetworkBenchmark(final int nodes) {
         this.nodes = nodes;
         final int chunks = nodes * CHUNKS_PER_NODE;
-        local = Fleet.start(new Limits(nodes, nodes, 4, chunks, 4, chunks, chunks, chunks), 1, this);
+        local = BenchFleet.start(new Limits(nodes, nodes, 4, chunks, 4, chunks, chunks, chunks), 1, this);
         start();
     }
 
@@ -69,7 +69,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
     }
 
     private void start() {
-        final Fleet fleet = new Fleet(local);
+        final BenchFleet fleet = new BenchFleet(local);
         fleet.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
         fleet.configure(ConfigKey.RECOVER_DELAY_MS, 7 * DAY_MS);
         for (int node = 0; node < nodes; node++) {
@@ -103,7 +103,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
     }
 
     private static Sender speaker(final int node) {
-        return new Sender(Role.CHUNK, chunk(node), 1, Fleet.SESSION_ID);
+        return new Sender(Role.CHUNK, chunk(node), 1, BenchFleet.SESSION_ID);
     }
 
     private Result suffer(final NetworkCase what, final int periods) {

@@ -1,6 +1,6 @@
 package io.stowage.bench.recover;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.space.ExtentLedger;
@@ -46,7 +46,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
         held = new int[scenario.chunks() + 1];
         final int chunks = scenario.chunks();
         final int rows = chunks * extentManagers;
-        local = Fleet.start(
+        local = BenchFleet.start(
                 new Limits(chunks, chunks + 8, 4, chunks, extentManagers, rows, rows, 8 * rows),
                 seed,
                 new LocalEngine.Observer() {});
@@ -64,7 +64,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     }
 
     private void register() {
-        final Fleet fleet = new Fleet(local);
+        final BenchFleet fleet = new BenchFleet(local);
         fleet.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, scenario.slots());
         for (int chunk = 0; chunk < scenario.chunks(); chunk++) {
             final String address = "10.0." + (chunk >> 8) + '.' + (chunk & 0xFF);
@@ -152,7 +152,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
             for (int i = 0; i < sources.length; i++) {
                 sources[i] = id(sources[i]);
             }
-            final Reposition segment = Reposition.recover(Fleet.THICK, LOST_CHUNK)
+            final Reposition segment = Reposition.recover(BenchFleet.THICK, LOST_CHUNK)
                     .redundancyLeft(extent.redundancyLeft(scenario))
                     .sources(sources)
                     .attach(extent);
@@ -205,7 +205,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
 
         @Override
         public long offer(final DirectBuffer source, final int offset, final int length) {
-            local.pass(Fleet.START_MS + (long) (copies.seconds() * 1_000) - local.nowMs());
+            local.pass(BenchFleet.START_MS + (long) (copies.seconds() * 1_000) - local.nowMs());
             local.apply(id, new UnsafeBuffer(source, offset, length), length);
             return 1;
         }

@@ -1,7 +1,7 @@
 package io.stowage.bench.replay;
 
 import io.stowage.bench.BenchException;
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.engine.local.LocalEngine;
@@ -25,7 +25,7 @@ record WrittenJournal(long commands, long stateHash) {
     static WrittenJournal write(final Path directory, final FleetShape shape, final Mix mix, final int commands) {
         try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {
             final Batches batches = new Batches(journal.appender());
-            try (LocalEngine local = Fleet.start(shape.limits(), SEED, batches)) {
+            try (LocalEngine local = BenchFleet.start(shape.limits(), SEED, batches)) {
                 work(local, shape, mix, commands);
                 batches.appender.commit();
                 return new WrittenJournal(batches.count, local.engine().stateHash());
@@ -34,7 +34,7 @@ record WrittenJournal(long commands, long stateHash) {
     }
 
     private static void work(final LocalEngine local, final FleetShape shape, final Mix mix, final int commands) {
-        final Fleet fleet = new Fleet(local);
+        final BenchFleet fleet = new BenchFleet(local);
         final Grants grants = new Grants(1);
         final int[] chunks = fleet.build(shape, FILL_SHARE);
         int chunk = 0;
@@ -45,13 +45,13 @@ record WrittenJournal(long commands, long stateHash) {
                 chunk = chunk + 1 == chunks.length ? 0 : chunk + 1;
             }
             for (int i = 0; i < mix.reservations; i++) {
-                final Sender em = fleet.as(Fleet.MEASURED_EM);
+                final Sender em = fleet.as(BenchFleet.MEASURED_EM);
                 if (grants.extents() == 0) {
                     local.require(local.submit(Grants.ask(local.allocation(em, 1), 1, EXTENT_BYTES)));
                     grants.add(local.allocated());
                 } else {
                     local.require(
-                            local.submit(grants.giveBack(local.free(em, false, 1, Fleet.THICK, EXTENT_BYTES), 1)));
+                            local.submit(grants.giveBack(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), 1)));
                 }
             }
             sent += mix.keepalives + mix.reservations;

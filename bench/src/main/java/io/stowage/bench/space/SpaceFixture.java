@@ -1,7 +1,7 @@
 package io.stowage.bench.space;
 
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
-import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Sessions;
 import io.stowage.codecs.Purpose;
@@ -56,8 +56,8 @@ final class SpaceFixture implements AutoCloseable {
         final int rows = 2 * (EMS * chunkCount + Touch.SAME_CHUNKS) + 2;
         limits =
                 new Limits(chunkCount, shape.limits().domains(), 1, chunkCount, EMS + 1, rows, 2 * chunkCount, 1 << 16);
-        local = Fleet.start(limits);
-        final Fleet fleet = new Fleet(local);
+        local = BenchFleet.start(limits);
+        final BenchFleet fleet = new BenchFleet(local);
         senders = new Sender[chunkCount];
         fences = new long[chunkCount];
         for (int i = 0; i < chunkCount; i++) {

@@ -2,7 +2,7 @@ package io.stowage.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.bench.fleet.Fleet;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
@@ -42,7 +42,8 @@ class RateLoopTest {
     }
 
     private static Traffic traffic(final Link link) {
-        final Frames frames = new Frames(new CommandIdentity(Role.EXTENT_MANAGER, Fleet.MEASURED_EM, 1).cluster(1, 2));
+        final Frames frames =
+                new Frames(new CommandIdentity(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM, 1).cluster(1, 2));
         return new Traffic(link, frames, YieldingIdleStrategy.INSTANCE, () -> {});
     }
 

@@ -29,7 +29,7 @@ final class EmConnector {
     private final CommandIdentity identity;
     private final ExtentListener listener;
     private final SpaceReport report;
-    private final Deltas deltas;
+    private final DeltaSender deltas;
     private final LastTold lastTold;
     private final RunningRepositions running;
     private final CommandQuotas quotas;
@@ -58,7 +58,7 @@ final class EmConnector {
             final CommandIdentity identity,
             final ExtentListener listener,
             final SpaceReport report,
-            final Deltas deltas,
+            final DeltaSender deltas,
             final LastTold lastTold,
             final RunningRepositions running,
             final CommandQuotas quotas) {

@@ -53,7 +53,7 @@ public final class ExtentProtocol {
     private final RequestTable requests;
     private final SpaceReport report;
     private final EmConnector connector;
-    private final Deltas deltas;
+    private final DeltaSender deltas;
     private final CommandQuotas quotas;
     private final LeaseOwners leaseOwners;
     private final Heartbeat heartbeat;
@@ -80,7 +80,7 @@ public final class ExtentProtocol {
         this.ledger = ledger;
         requests = new RequestTable(
                 settings.maxRequestsInFlight(), settings.maxDeltasInFlight(), settings.maxItemsPerRequest());
-        deltas = new Deltas(settings, ledger, requests, identity, listener);
+        deltas = new DeltaSender(settings, ledger, requests, identity, listener);
         report = new SpaceReport(settings, ledger, requests, identity, listener, deltas);
         final LastTold lastTold = new LastTold(listener);
         running = new RunningRepositions(settings, identity, ledger, report);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of an extent manager's request, from its sending to its end. The {@link RequestTable} remembers the states; only this class
- * changes them, but for {@link Deltas}, which put their own messages in flight.
+ * changes them, but for {@link DeltaSender}, which puts its own messages in flight.
  *
  * <pre>
  *  from             event                                    method           to          the listener hears
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *  IN_FLIGHT, LOST  the session is lost                      onDisconnected   ended       onUnknown
  * </pre>
  *
- * The listener hears only of what the application asked for: {@link Deltas} and the {@link RepositionQueue} are told of their own requests, and nobody
+ * The listener hears only of what the application asked for: {@link DeltaSender} and the {@link RepositionQueue} are told of their own requests, and nobody
  * of a {@link RequestKind#SILENT_FREE}. A reply in any other state is dropped ({@link #awaits}).
  */
 final class RequestStates {
@@ -46,7 +46,7 @@ final class RequestStates {
     private final RequestTable requests;
     private final SpaceReport report;
     private final EmConnector connector;
-    private final Deltas deltas;
+    private final DeltaSender deltas;
     private final RunningRepositions running;
     private final FreeRequests frees;
     private final GrantedSpace granted;
@@ -62,7 +62,7 @@ final class RequestStates {
             final RequestTable requests,
             final SpaceReport report,
             final EmConnector connector,
-            final Deltas deltas,
+            final DeltaSender deltas,
             final RunningRepositions running) {
         this.settings = settings;
         this.ledger = ledger;

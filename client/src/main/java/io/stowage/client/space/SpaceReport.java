@@ -28,7 +28,7 @@ final class SpaceReport {
     private final RequestTable requests;
     private final CommandIdentity identity;
     private final ExtentListener listener;
-    private final Deltas deltas;
+    private final DeltaSender deltas;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(4096);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ReportSpaceBeginEncoder begin = new ReportSpaceBeginEncoder();
@@ -59,7 +59,7 @@ final class SpaceReport {
             final RequestTable requests,
             final CommandIdentity identity,
             final ExtentListener listener,
-            final Deltas deltas) {
+            final DeltaSender deltas) {
         this.deltas = deltas;
         this.settings = settings;
         this.ledger = ledger;

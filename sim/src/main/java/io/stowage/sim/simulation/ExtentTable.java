@@ -6,10 +6,10 @@ import java.util.List;
 /** The extent table of one extent manager: its segments, which are on the disks too. It survives crashes. */
 final class ExtentTable {
     private final World world;
-    private final Fleet fleet;
+    private final SimulatedFleet fleet;
     private final List<Segment> segments = new ArrayList<>();
 
-    ExtentTable(final World world, final Fleet fleet) {
+    ExtentTable(final World world, final SimulatedFleet fleet) {
         this.world = world;
         this.fleet = fleet;
     }

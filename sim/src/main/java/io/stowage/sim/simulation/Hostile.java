@@ -6,7 +6,7 @@ import java.util.List;
 final class Hostile {
     private final World world;
     private final SimulatedServer server;
-    private final Fleet fleet;
+    private final SimulatedFleet fleet;
     private final List<SimulatedExtentManager> ems;
     private final HostileFrames frames;
     private final StaleRequests stale = new StaleRequests();
@@ -14,7 +14,7 @@ final class Hostile {
     Hostile(
             final World world,
             final SimulatedServer server,
-            final Fleet fleet,
+            final SimulatedFleet fleet,
             final List<SimulatedExtentManager> ems) {
         this.world = world;
         this.server = server;

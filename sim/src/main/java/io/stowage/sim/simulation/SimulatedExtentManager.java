@@ -48,7 +48,7 @@ final class SimulatedExtentManager implements ExtentListener {
     SimulatedExtentManager(
             final World world,
             final Network network,
-            final Fleet fleet,
+            final SimulatedFleet fleet,
             final Workload workload,
             final GrantsUnderWay grants,
             final int id) {

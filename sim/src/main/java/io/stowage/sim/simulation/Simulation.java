@@ -33,7 +33,7 @@ public final class Simulation implements AutoCloseable {
     private final World world;
     private final Network network;
     private final SimulatedServer server;
-    private final Fleet fleet;
+    private final SimulatedFleet fleet;
     private final List<SimulatedExtentManager> ems = new ArrayList<>();
     private final Operator operator;
     private final Hostile hostile;
@@ -45,7 +45,7 @@ public final class Simulation implements AutoCloseable {
         world = new World(options);
         network = new Network(world);
         server = new SimulatedServer(world, network, world.between(1, Long.MAX_VALUE - 1), this::onEntry);
-        fleet = new Fleet(world, network, options.chunks());
+        fleet = new SimulatedFleet(world, network, options.chunks());
         final Workload workload =
                 new Workload(world, options, () -> server.zones().keySet());
         final GrantsUnderWay grants = new GrantsUnderWay(world.touched);

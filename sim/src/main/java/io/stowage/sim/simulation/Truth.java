@@ -13,11 +13,11 @@ import java.util.Map;
 final class Truth {
     private static final Priority[] PRIORITIES = {Priority.NORMAL, Priority.PRIORITIZED};
 
-    private final Fleet fleet;
+    private final SimulatedFleet fleet;
     private final List<SimulatedExtentManager> ems;
     private final GrantsUnderWay grants;
 
-    Truth(final Fleet fleet, final List<SimulatedExtentManager> ems, final GrantsUnderWay grants) {
+    Truth(final SimulatedFleet fleet, final List<SimulatedExtentManager> ems, final GrantsUnderWay grants) {
         this.fleet = fleet;
         this.ems = ems;
         this.grants = grants;

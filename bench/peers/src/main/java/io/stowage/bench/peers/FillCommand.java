@@ -55,7 +55,7 @@ final class FillCommand implements Callable<Integer> {
                 input.kind(),
                 input.cluster(),
                 new FillRun.Options(fill, segmentsPerUnit, refreshEvery, limitSeconds, input.seed()));
-        spec.commandLine().getOut().println(Json.text(run.run()));
+        spec.commandLine().getOut().println(JsonLine.text(run.run()));
         return 0;
     }
 }

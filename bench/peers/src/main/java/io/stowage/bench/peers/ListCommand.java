@@ -20,7 +20,7 @@ final class ListCommand implements Callable<Integer> {
         final List<Entry> peers = Stream.of(PeerKind.values())
                 .map(kind -> new Entry(kind.label(), kind.version(), kind.considersCapacity(), kind.promisedRacks()))
                 .toList();
-        spec.commandLine().getOut().println(Json.text(new Entries(peers)));
+        spec.commandLine().getOut().println(JsonLine.text(new Entries(peers)));
         return 0;
     }
 

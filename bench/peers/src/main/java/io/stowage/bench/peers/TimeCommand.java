@@ -62,7 +62,7 @@ final class TimeCommand implements Callable<Integer> {
                 fullPercent,
                 TimeRun.Limits.of(decisions, batches, warmUpSeconds, measureSeconds),
                 input.seed());
-        spec.commandLine().getOut().println(Json.text(run.run()));
+        spec.commandLine().getOut().println(JsonLine.text(run.run()));
         return 0;
     }
 }

@@ -1,7 +1,7 @@
 package io.stowage.bench.placement.own;
 
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
-import io.stowage.bench.fleet.Fleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
@@ -34,7 +34,7 @@ final class OwnCluster implements AutoCloseable {
 
     private final Limits limits;
     private final LocalEngine local;
-    private final Fleet fleet;
+    private final BenchFleet fleet;
     private final int[] ids;
     private int count;
     private long version = 1;
@@ -45,8 +45,8 @@ final class OwnCluster implements AutoCloseable {
         final int room = cluster.size() + toSpare;
         final int domains = FleetShape.ZONES + cluster.racks().size() + DOMAINS_TO_SPARE;
         limits = new Limits(room, domains, 16, room, 16, 4 * room, 4 * room, 8 * room);
-        local = Fleet.start(limits);
-        fleet = new Fleet(local);
+        local = BenchFleet.start(limits);
+        fleet = new BenchFleet(local);
         ids = new int[room];
         cluster.chunks().forEach(this::add);
         local.require(local.connectEm(fleet.as(WRITER)));
@@ -106,7 +106,8 @@ final class OwnCluster implements AutoCloseable {
             final SpaceRowsWriter rows = local.reportRows(sender, reportVersion);
             for (int i = first; i < Math.min(filled.length, first + ROWS_PER_FRAGMENT); i++) {
                 final long used = bytes[filled[i]];
-                checksum += rows.row(ids[filled[i]], Fleet.THICK, Math.ceilDiv(used, Coding.EXTENT_BYTES), used, 0, 0);
+                checksum +=
+                        rows.row(ids[filled[i]], BenchFleet.THICK, Math.ceilDiv(used, Coding.EXTENT_BYTES), used, 0, 0);
             }
             local.require(local.submit(rows.encodedLength()));
         }
@@ -148,7 +149,7 @@ final class OwnCluster implements AutoCloseable {
     /** Asks for further segments beside some, which are given by the ids of their chunks. */
     void reserve(final Ask ask, final int[] existing, final int existingCount, final ReplySink sink) {
         final ReserveForAllocationWriter request = local.allocation(fleet.as(WRITER), version);
-        request.item(Fleet.THICK)
+        request.item(BenchFleet.THICK)
                 .extents(ask.extentsPerRequest())
                 .segmentBytes(ask.segmentBytes())
                 .replicas((short) ask.replicas())
@@ -163,7 +164,7 @@ final class OwnCluster implements AutoCloseable {
     /** Asks for a place for the segment that a chunk has lost, beside the others of its extent: id of a chunk; 0: there is none. */
     int rebuild(final Ask ask, final int lost, final int[] others) {
         final ReserveForRepositionWriter request = local.reposition(fleet.as(WRITER), version, RepositionKind.RECOVER);
-        request.item(Fleet.THICK, ids[lost])
+        request.item(BenchFleet.THICK, ids[lost])
                 .segmentBytes(ask.segmentBytes())
                 .replicas((short) ask.replicas())
                 .ecData((short) ask.data())
@@ -180,7 +181,7 @@ final class OwnCluster implements AutoCloseable {
     }
 
     private void free(final boolean isRx, final long segmentBytes, final List<Integer> chunks) {
-        final FreeWriter free = local.free(fleet.as(WRITER), isRx, version, Fleet.THICK, segmentBytes);
+        final FreeWriter free = local.free(fleet.as(WRITER), isRx, version, BenchFleet.THICK, segmentBytes);
         chunks.forEach(free::chunk);
         local.require(local.submit(free.encodedLength()));
     }

@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.bench.output.Json;
+import io.stowage.bench.output.ReportJson;
 import io.stowage.bench.placement.cluster.ClusterFile;
 import io.stowage.bench.placement.figure.Timing;
 import java.nio.file.Path;
@@ -41,6 +41,6 @@ public final class OwnMain implements Runnable {
     public void run() {
         final Timing timing =
                 OwnTiming.run(ClusterFile.read(cluster), fullPercent, Ask.named(policy), decisions, batches);
-        System.out.println(Json.text(timing));
+        System.out.println(ReportJson.text(timing));
     }
 }

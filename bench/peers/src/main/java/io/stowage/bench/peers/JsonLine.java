@@ -3,10 +3,10 @@ package io.stowage.bench.peers;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes records as JSON on one line. */
-final class Json {
+final class JsonLine {
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    private Json() {}
+    private JsonLine() {}
 
     static String text(final Object value) {
         return MAPPER.writeValueAsString(value);

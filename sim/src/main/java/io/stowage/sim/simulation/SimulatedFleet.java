@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The chunks of a simulation, two a node, by their place and by the ids that the engine gave them. */
-final class Fleet {
+final class SimulatedFleet {
     private static final long GIB = 1L << 30;
 
     private final World world;
     private final List<SimulatedChunk> chunks = new ArrayList<>();
 
-    Fleet(final World world, final Network network, final int size) {
+    SimulatedFleet(final World world, final Network network, final int size) {
         this.world = world;
         for (int i = 0; i < size; i++) {
             final int node = i / 2 + 1;

@@ -4,11 +4,11 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes records as JSON. */
-public final class Json {
+public final class ReportJson {
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-    private Json() {}
+    private ReportJson() {}
 
     /** The text of a value. */
     public static String text(final Object value) {

@@ -35,7 +35,7 @@ import io.stowage.codecs.ResultCode;
  *
  * No delta ever repeats, and each entry alone lets no chunk's bytes grow, so that no message does.
  */
-final class Deltas {
+final class DeltaSender {
     private final ExtentSettings settings;
     private final ExtentLedger ledger;
     private final RequestTable requests;
@@ -46,7 +46,7 @@ final class Deltas {
     private boolean inStep;
     private boolean needsReport;
 
-    Deltas(
+    DeltaSender(
             final ExtentSettings settings,
             final ExtentLedger ledger,
             final RequestTable requests,

@@ -16,7 +16,7 @@ import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
 
 /** Makes the cluster of a benchmark by real commands, as an operator who acts for the others. Any answer but OK is an error. */
-public final class Fleet {
+public final class BenchFleet {
     /** Extent manager whose requests are measured. */
     public static final int MEASURED_EM = 1;
 
@@ -44,7 +44,7 @@ public final class Fleet {
     private final Sender operator = new Sender(Role.OPERATOR, 0, 1, SESSION_ID);
 
     /** Speaks to an engine in this process, or to a server. */
-    public Fleet(final Commander commander) {
+    public BenchFleet(final Commander commander) {
         this.commander = commander;
     }
 
