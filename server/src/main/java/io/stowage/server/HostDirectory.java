@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which data directory a host may start on. With the wrong one it would promise the same space twice, vote twice, or begin with
- * nothing. {@link #open} has the refusals that files tell, {@link #requireSound} those that take a server's replayed state.
+ * nothing. {@link #open} has the refusals that files tell; {@link #requireNothingLost} and {@link #requireSound} have those that take a server's
+ * journal and its replayed state.
  *
  * <pre>
  *   journal.lock, journal.mark   who owns it, its cluster, the level of its rules

@@ -21,10 +21,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * One segment to rebuild or move at work: decoded, its sources ranked, its destination placed, encoded. One object for
+ * One segment to rebuild or move at work: decoded, its destination placed, its sources ranked, encoded. One object for
  * all items.
  *
- * <p>Sources are ranked: not isolated before isolated, then by fewest running repositions, then by nearness to the
+ * <p>Sources are ranked: those that reach the destination first, then not isolated before isolated, then by fewest running repositions, then by nearness to the
  * destination; those that do not keep alive are no sources. Where slots are counted, those without a free one come last and are not read.
  */
 public final class RepositionItem extends ReservationItem {

@@ -22,7 +22,10 @@ public final class RulesLevel {
      */
     public static final int V0_2 = 2;
 
-    /** Version 0.3. */
+    /**
+     * Version 0.3. New data is refused for a rebuild at a bound that follows from registered disks alone. A chunk is known by the id on its disk, and a node may change its address.
+     * A chunk whose disk is gone is LOST at once, and one that was never heard from falls silent. Capabilities that 0.1 only wrote down shut nobody out.
+     */
     public static final int V0_3 = 3;
 
     /** The newest level that this program knows. */
