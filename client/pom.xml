@@ -14,7 +14,6 @@
   <description>The client SDK: extent managers, chunks and operators.</description>
 
   <properties>
-    <stowage.test.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</stowage.test.flags>
     <stowage.test.forks>3</stowage.test.forks>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
