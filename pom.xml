@@ -38,7 +38,7 @@
     <!-- Tests with this tag have a profile of their own. -->
     <stowage.excluded.tests>long</stowage.excluded.tests>
     <!-- Tests with the tag "sized" run many more rounds where this is true. -->
-    <stowage.long>false</stowage.long>
+    <tests.long>false</tests.long>
     <!-- Reproducible builds: the time stamp in every archive. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -346,7 +346,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dstowage.long=${stowage.long}</argLine>
+            <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dtests.long=${tests.long}</argLine>
             <forkCount>${stowage.test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -479,7 +479,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dstowage.long=${stowage.long} -Dagrona.strict.alignment.checks=true</argLine>
+          <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dtests.long=${tests.long} -Dagrona.strict.alignment.checks=true</argLine>
           <forkCount>${stowage.test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -535,7 +535,7 @@
       <id>long</id>
       <properties>
         <stowage.excluded.tests />
-        <stowage.long>true</stowage.long>
+        <tests.long>true</tests.long>
       </properties>
       <build>
         <plugins>

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * were drawn, so the engine is asked to explain each choice.
  */
 class EveryStepTest {
-    private static final int TOPOLOGIES = Boolean.getBoolean("stowage.long") ? 2_000 : 100;
+    private static final int TOPOLOGIES = Boolean.getBoolean("tests.long") ? 2_000 : 100;
     private static final int REQUESTS = 20;
     private static final int THIN_REQUESTS = 8;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("sized")
 class JournalKillTest {
-    private static final int ROUNDS = Boolean.getBoolean("stowage.long") ? 10 : 4;
+    private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 10 : 4;
 
     @TempDir
     Path directory;

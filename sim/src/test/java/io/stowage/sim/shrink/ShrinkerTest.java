@@ -26,7 +26,7 @@ class ShrinkerTest {
 
     private static Stream<String> faults() {
         return Stream.of("fence-ignored", "dropped-thin-forgotten", "prioritized-not-counted", "feasible-refused")
-                .limit(Boolean.getBoolean("stowage.long") ? 4 : 1);
+                .limit(Boolean.getBoolean("tests.long") ? 4 : 1);
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ class SimulationTest {
     private static final int STEPS = 3_000;
 
     static LongStream fixedSeeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("stowage.long") ? 20 : 8);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 20 : 8);
     }
 
     @ParameterizedTest

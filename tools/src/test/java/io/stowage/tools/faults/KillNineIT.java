@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sized")
 class KillNineIT {
     private static final int KILLS =
-            Integer.getInteger("stowage.faults.kills", Boolean.getBoolean("stowage.long") ? 12 : 5);
+            Integer.getInteger("stowage.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 5);
 
     @TempDir
     private Path scratch;

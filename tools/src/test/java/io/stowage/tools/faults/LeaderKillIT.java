@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sized")
 class LeaderKillIT {
     private static final int KILLS =
-            Integer.getInteger("stowage.faults.leader-kills", Boolean.getBoolean("stowage.long") ? 3 : 2);
+            Integer.getInteger("stowage.faults.leader-kills", Boolean.getBoolean("tests.long") ? 3 : 2);
 
     @TempDir
     private Path scratch;

@@ -22,7 +22,7 @@ class PowerLossIT {
     private Path scratch;
 
     private static List<String> fileSystems() {
-        return Boolean.getBoolean("stowage.long") ? List.of("ext4", "xfs") : List.of("ext4");
+        return Boolean.getBoolean("tests.long") ? List.of("ext4", "xfs") : List.of("ext4");
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class ReleasedDirectoriesIT {
 
     private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
 
-    private static final boolean IS_LONG = Boolean.getBoolean("stowage.long");
+    private static final boolean IS_LONG = Boolean.getBoolean("tests.long");
 
     @TempDir
     private Path scratch;
