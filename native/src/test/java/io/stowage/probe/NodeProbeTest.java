@@ -140,8 +140,11 @@ final class NodeProbeTest {
                 .file("devices/system/node/node0/cpulist", "0-3")
                 .file("devices/system/node/node1/cpulist", "4-7")
                 .file("kernel/mm/transparent_hugepage/enabled", "always [madvise] never");
-        final NodeProbe probeOfTree =
-                new NodeProbe.Context().roots(tree.roots()).conclude();
+        final NodeProbe probeOfTree = new NodeProbe.Context()
+                .roots(tree.roots())
+                .answerLimitNs(GENEROUS_NS)
+                .totalLimitNs(GENEROUS_NS)
+                .conclude();
 
         // when
         final NodeReport report = probeOfTree.probe();

@@ -3,16 +3,26 @@ package io.stowage.probe;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Prints one line for each thing a probe found; run in a JVM of its own, under other conditions than the tests'. */
 final class ProbeProgram {
     private ProbeProgram() {}
 
     /** Probes and prints. */
+    /** However busy the machine is, everything is asked. */
+    private static NodeProbe patientProbe() {
+        final long limitNs = TimeUnit.MINUTES.toNanos(1);
+        return new NodeProbe.Context()
+                .answerLimitNs(limitNs)
+                .totalLimitNs(limitNs)
+                .conclude();
+    }
+
     @SuppressWarnings("SystemOut") // A program's output is how its parent sees what it found.
     public static void main(final String[] arguments) {
         final Path directory = Path.of(arguments[0]);
-        final NodeReport report = new NodeProbe.Context().conclude().probe();
+        final NodeReport report = patientProbe().probe();
         print("hostName", report.hostName());
         print("kernel", report.kernel());
         print("totalBytes", report.memory().totalBytes());
@@ -27,8 +37,7 @@ final class ProbeProgram {
                 .forEach(device -> print("geometry " + device.node(), device.geometry()));
         print(
                 "of",
-                new NodeProbe.Context()
-                        .conclude()
+                patientProbe()
                         .fileSystems()
                         .of(directory)
                         .map(found -> found.space().map(FileSystemSpace::totalBytes)));

@@ -3,7 +3,6 @@ package io.stowage.tools.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.chunk.ChunkIdentity;
-import io.stowage.probe.NodeProbe;
 import io.stowage.tools.agent.ChunkDisks.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +19,7 @@ class ChunkDisksTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final ChunkDisks disks =
-            new ChunkDisks(new NodeProbe.Context().conclude().fileSystems(), IP);
+    private final ChunkDisks disks = new ChunkDisks(PatientProbe.ofFileSystems(), IP);
     private ChunkSite site = new ChunkSite(10201, directory, 0);
 
     @BeforeEach

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.chunk.ChunkIdentity;
-import io.stowage.probe.NodeProbe;
 import io.stowage.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,13 +21,12 @@ class SitePlannerTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private SitePlanner planner =
-            new SitePlanner(new NodeProbe.Context().conclude().fileSystems(), directory);
+    private SitePlanner planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
 
     @BeforeEach
     void plan() throws IOException {
         directory = directory.toRealPath();
-        planner = new SitePlanner(new NodeProbe.Context().conclude().fileSystems(), directory);
+        planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
     }
 
     @Test
@@ -59,8 +57,7 @@ class SitePlannerTest {
     @Test
     void shouldPutChunksNowhereElseWhereTheFileSystemOfTheDataDirectoryDoesNotAnswer() {
         final Path gone = directory.resolve("gone");
-        final SitePlanner blind =
-                new SitePlanner(new NodeProbe.Context().conclude().fileSystems(), gone);
+        final SitePlanner blind = new SitePlanner(PatientProbe.ofFileSystems(), gone);
 
         assertThatThrownBy(() -> blind.extend(node(), 3, 10201))
                 .isInstanceOf(ToolException.class)
