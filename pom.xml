@@ -75,8 +75,8 @@
     <!-- What Agrona, Aeron and Chronicle Queue need of a JDK 25; the launcher passes the same list. -->
     <stowage.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</stowage.jvm.flags>
     <!-- The machines of the tests; a module whose tests mostly start and wait runs several side by side, without the optimising compiler. -->
-    <stowage.test.flags>-Xmx1g -XX:+UseSerialGC</stowage.test.flags>
-    <stowage.test.forks>1</stowage.test.forks>
+    <tests.flags>-Xmx1g -XX:+UseSerialGC</tests.flags>
+    <tests.forks>1</tests.forks>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
     <!-- Only the SDK has pages for strangers. -->
@@ -346,8 +346,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dtests.long=${tests.long}</argLine>
-            <forkCount>${stowage.test.forks}</forkCount>
+            <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long}</argLine>
+            <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${stowage.excluded.tests}</excludedGroups>
@@ -479,8 +479,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${stowage.jvm.flags} ${stowage.test.flags} -Dtests.long=${tests.long} -Dagrona.strict.alignment.checks=true</argLine>
-          <forkCount>${stowage.test.forks}</forkCount>
+          <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long} -Dagrona.strict.alignment.checks=true</argLine>
+          <forkCount>${tests.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <excludedGroups>${stowage.excluded.tests}</excludedGroups>

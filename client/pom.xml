@@ -14,7 +14,7 @@
   <description>The client SDK: extent managers, chunks and operators.</description>
 
   <properties>
-    <stowage.test.forks>3</stowage.test.forks>
+    <tests.forks>3</tests.forks>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 

@@ -14,7 +14,7 @@
   <description>The deterministic state machine and its off-heap tables.</description>
 
   <properties>
-    <stowage.test.forks>2</stowage.test.forks>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

@@ -14,8 +14,8 @@
   <description>The hosts of the engine: standalone, and replay of a journal.</description>
 
   <properties>
-    <stowage.test.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</stowage.test.flags>
-    <stowage.test.forks>3</stowage.test.forks>
+    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.flags>
+    <tests.forks>3</tests.forks>
   </properties>
 
   <dependencies>

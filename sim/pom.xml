@@ -14,7 +14,7 @@
   <description>Scenario files and deterministic simulation.</description>
 
   <properties>
-    <stowage.test.forks>2</stowage.test.forks>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

@@ -14,8 +14,8 @@
   <description>The stowage command.</description>
 
   <properties>
-    <stowage.test.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</stowage.test.flags>
-    <stowage.test.forks>3</stowage.test.forks>
+    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.flags>
+    <tests.forks>3</tests.forks>
     <!-- Failsafe does not know skipTests: who skips the tests means those with real processes too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 @Tag("sized")
 class FlippedByteTest {
-    /** {@code -Dstowage.faults.every-byte=true}: a longer journal, and all of what was set aside for more. */
-    private static final boolean IS_LONG = Boolean.getBoolean("stowage.faults.every-byte");
+    /** {@code -Dtests.faults.every-byte=true}: a longer journal, and all of what was set aside for more. */
+    private static final boolean IS_LONG = Boolean.getBoolean("tests.faults.every-byte");
 
     private static final int NODES = IS_LONG ? 12 : 4;
     /** Of the zeros that are set aside for more, one in so many is looked at. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class FuzzRegressionTest {
-    private static final int CHANGES = Integer.getInteger("stowage.faults.fuzz-changes", 2_000);
+    private static final int CHANGES = Integer.getInteger("tests.faults.fuzz-changes", 2_000);
     private static final int CHANGES_OF_FILES = CHANGES / 10;
     private static final Path GOLDEN_JOURNAL =
             Path.of("src/test/resources/io/stowage/server/journal/golden/v1/journal/run-0000000000/19700101F.cq4");
@@ -77,7 +77,7 @@ class FuzzRegressionTest {
 
     private static void run(final List<byte[]> corpus, final int changes, final Consumer<byte[]> target) {
         assertThat(corpus).isNotEmpty();
-        final long seed = Long.getLong("stowage.test.seed", 20_261_127L);
+        final long seed = Long.getLong("tests.seed", 20_261_127L);
         final SplittableRandom random = new SplittableRandom(seed);
         corpus.forEach(input -> run(input, target, seed));
         for (int i = 0; i < changes; i++) {

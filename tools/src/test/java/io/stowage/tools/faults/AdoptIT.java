@@ -44,8 +44,8 @@ class AdoptIT {
     @Timeout(900)
     @Tag("long")
     void shouldKeepAllThatWasAcknowledgedFromOneToThreeToFiveAndBack() {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Random random = new Random(seed);
         final Path single = scratch.resolve("single");
         ServerProcess.run(Program.present(), "init", "--dir", single.toString());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server whose clock is set while it runs serves on. */
 @Timeout(600)
 class ClockStepIT {
-    private static final int STEPS = Integer.getInteger("stowage.faults.clock-steps", 4);
+    private static final int STEPS = Integer.getInteger("tests.faults.clock-steps", 4);
 
     @TempDir
     private Path scratch;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sized")
 class KillNineIT {
     private static final int KILLS =
-            Integer.getInteger("stowage.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 5);
+            Integer.getInteger("tests.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 5);
 
     @TempDir
     private Path scratch;
@@ -21,8 +21,8 @@ class KillNineIT {
     @Test
     @Timeout(900)
     void shouldHoldEveryAcknowledgedReservationAfterKills() {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final FaultCounts counts;
         try (Fault kill = Fault.kill(scratch.resolve("server"))) {
             counts = new Campaign(kill, "process", seed, System.out::println).run(KILLS);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sized")
 class LeaderKillIT {
     private static final int KILLS =
-            Integer.getInteger("stowage.faults.leader-kills", Boolean.getBoolean("tests.long") ? 3 : 2);
+            Integer.getInteger("tests.faults.leader-kills", Boolean.getBoolean("tests.long") ? 3 : 2);
 
     @TempDir
     private Path scratch;
@@ -37,8 +37,8 @@ class LeaderKillIT {
     }
 
     private LeaderFaults.Counts run(final LeaderFaults.Fault fault, final int strikes) {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         try (MemberFleet fleet = new MemberFleet(scratch)) {
             return new LeaderFaults(fleet, fault, strikes, seed, System.out::println).run();
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 class MemberFaultsIT {
-    private static final int STRIKES = Integer.getInteger("stowage.faults.member-faults", 1);
+    private static final int STRIKES = Integer.getInteger("tests.faults.member-faults", 1);
 
     private static final int FULL = 2;
     private static final long DISK_BYTES = 256 << 20;
@@ -137,8 +137,8 @@ class MemberFaultsIT {
     }
 
     private static MemberFaults.Counts run(final MemberFleet members, final MemberFault fault) {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final MemberFaults.Counts counts = new MemberFaults(members, fault, STRIKES, seed, System.out::println).run();
         System.out.println(counts);
         assertThat(counts.answers()).isPositive();

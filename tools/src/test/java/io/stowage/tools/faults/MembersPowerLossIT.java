@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersPowerLossIT {
     static final long DISK_BYTES = 2L << 30;
 
-    private static final int LOSSES = Integer.getInteger("stowage.faults.power-losses", 2);
+    private static final int LOSSES = Integer.getInteger("tests.faults.power-losses", 2);
 
     @TempDir
     private Path scratch;
@@ -26,8 +26,8 @@ class MembersPowerLossIT {
     @ValueSource(strings = {"ext4", "xfs"})
     @Timeout(900)
     void shouldHoldEveryAcknowledgedReservationAfterAllMembersLostTheirPower(final String type) throws Exception {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         try (LoopFileSystem disk = create(type)) {
             final MembersPowerLoss.Counts counts = new MembersPowerLoss(disk, LOSSES, seed, System.out::println).run();
 

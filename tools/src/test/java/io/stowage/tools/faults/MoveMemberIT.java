@@ -29,8 +29,8 @@ class MoveMemberIT {
     @Test
     @Timeout(900)
     void shouldMoveTheLeaderToAnotherMachineByAMemberListUnderLoad() {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final HostsFile members = names("members-hosts");
         final HostsFile others = names("clients-hosts");
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"), NAMES, List.of(members.machineOption()));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A server at {@code sync = batch} that loses its power under load, again and again, forgets nothing that it has acknowledged. */
 @Tag("sized")
 class PowerLossIT {
-    private static final int LOSSES = Integer.getInteger("stowage.faults.power-losses", 4);
+    private static final int LOSSES = Integer.getInteger("tests.faults.power-losses", 4);
 
     @TempDir
     private Path scratch;
@@ -29,8 +29,8 @@ class PowerLossIT {
     @MethodSource("fileSystems")
     @Timeout(900)
     void shouldHoldEveryAcknowledgedReservationAfterPowerLosses(final String type) throws Exception {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final FaultCounts counts;
         try (Fault powerLoss = create(type)) {
             counts = new Campaign(powerLoss, "batch", seed, System.out::println).run(LOSSES);

@@ -27,8 +27,8 @@ class ReplaceMemberIT {
     @Test
     @Timeout(900)
     void shouldPutAnotherMachineInThePlaceOfALostOneUnderLoad() {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final HostsFile hosts = new HostsFile(scratch.resolve("hosts"));
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
             hosts.point(NAMES.get(member), address(member));

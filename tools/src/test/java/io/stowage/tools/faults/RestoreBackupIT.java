@@ -24,8 +24,8 @@ class RestoreBackupIT {
     @Test
     @Timeout(600)
     void shouldStartAllMembersFromOneBackupAndFromTheFolderOfOne() throws IOException {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Path backup = scratch.resolve("backup");
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"));
                 FaultClients clients = new FaultClients();

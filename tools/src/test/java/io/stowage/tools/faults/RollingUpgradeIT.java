@@ -20,8 +20,8 @@ class RollingUpgradeIT {
     @Test
     @Timeout(1_200)
     void shouldRollToTheNextSchemaMemberByMember() throws Exception {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Program program = Program.present().behind(NextSchema.build(scratch.resolve("next")));
         try (MemberFleet members = new MemberFleet(Files.createDirectory(scratch.resolve("members")))) {
             final MemberFaults.Counts counts = new MemberFaults(

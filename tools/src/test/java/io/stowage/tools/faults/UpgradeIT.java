@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 @Timeout(1_800)
 class UpgradeIT {
-    private static final int KILLS = Integer.getInteger("stowage.faults.upgrade-kills", 8);
+    private static final int KILLS = Integer.getInteger("tests.faults.upgrade-kills", 8);
     /** Far beyond any change of a leader, on any machine. */
     private static final long INTERRUPTION_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -129,8 +129,8 @@ class UpgradeIT {
     }
 
     private static long seed() {
-        final long seed = Long.getLong("stowage.test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (repeat it with -Dstowage.test.seed=" + seed + ")");
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         return seed;
     }
 }
