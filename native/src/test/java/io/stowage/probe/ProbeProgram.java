@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 final class ProbeProgram {
     private ProbeProgram() {}
 
-    /** Probes and prints. */
     /** However busy the machine is, everything is asked. */
     private static NodeProbe patientProbe() {
         final long limitNs = TimeUnit.MINUTES.toNanos(1);
@@ -19,6 +18,7 @@ final class ProbeProgram {
                 .conclude();
     }
 
+    /** Probes and prints. */
     @SuppressWarnings("SystemOut") // A program's output is how its parent sees what it found.
     public static void main(final String[] arguments) {
         final Path directory = Path.of(arguments[0]);
