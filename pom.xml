@@ -178,7 +178,7 @@
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+        <artifactId>prometheus-metrics-exporter-common</artifactId>
         <version>${prometheus.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,7 @@ root=image/root
 # All modules that a server or its libraries may ask for; none for screens, and no compiler. Debian's JDK has 700 MB of symbols for
 # debuggers beside its libraries. The class that 'system-modules' generates differs from one run to the next.
 "$JAVA_HOME/bin/jlink" --output image/runtime --disable-plugin system-modules --exclude-files '**.debuginfo' --no-header-files --no-man-pages \
-  --add-modules "java.compiler,java.instrument,java.management,java.naming,java.net.http,java.sql,jdk.httpserver,jdk.jcmd,jdk.jfr,\
+  --add-modules "java.compiler,java.instrument,java.management,java.naming,java.net.http,java.sql,jdk.jcmd,jdk.jfr,\
 jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported"
 # A launcher that needs no shell, beside its libraries.
 set --

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.CncFileDescriptor;
 import io.stowage.codecs.Role;
+import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.Metric;
 import io.stowage.server.admin.Metrics;
 import io.stowage.server.session.Secrets;
@@ -13,6 +15,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -29,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -111,11 +116,37 @@ class AdminPortTest {
             assertThat(get(server, "/version").body())
                     .contains("\"version\":\"1.2.3\"", server.clusterId().toString());
             assertThat(get(server, "/").body()).contains("/metrics", "/readyz");
-            assertThat(get(server, "/nothing").statusCode()).isEqualTo(404);
+            assertThat(List.of("/nothing", "/livezzz", "/readyz/now", "/versions", "/metricsx", "/metrics/chunks/1"))
+                    .allSatisfy(path ->
+                            assertThat(get(server, path).statusCode()).as(path).isEqualTo(404));
+            assertThat(get(server, "/livez/?verbose").body()).isEqualTo("alive\n");
+            assertThat(get(server, "/metrics?name%5B%5D=stowage_ready").body())
+                    .contains("stowage_ready")
+                    .doesNotContain("jvm_");
+            assertThat(get(server, "/metrics?debug=text").body()).contains("stowage_ready");
             assertThat(metrics(server))
                     .containsEntry("stowage_ready", 1.0)
                     .containsEntry("stowage_leader", 1.0)
                     .containsKey("jvm_memory_used_bytes");
+        }
+    }
+
+    @Test
+    void shouldAnswerTheSupervisorWhileOthersHoldConnections() throws IOException {
+        final List<Socket> quiet = new ArrayList<>();
+        try (AdminServer admin = Objects.requireNonNull(
+                AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), new HostStatus()))) {
+            final URI live = URI.create(admin.url() + "/livez");
+            for (int i = 0; i < 100; i++) {
+                quiet.add(new Socket(InetAddress.getLoopbackAddress(), live.getPort()));
+            }
+
+            assertThat(http.sendAsync(HttpRequest.newBuilder(live).build(), HttpResponse.BodyHandlers.ofString())
+                            .join()
+                            .body())
+                    .isEqualTo("alive\n");
+        } finally {
+            CloseHelper.closeAll(quiet);
         }
     }
 

@@ -1,20 +1,23 @@
 package io.stowage.server.admin;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.prometheus.metrics.exporter.httpserver.MetricsHandler;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import io.prometheus.metrics.exporter.common.PrometheusScrapeHandler;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.stowage.server.health.Figures;
+import io.stowage.server.http.Answer;
+import io.stowage.server.http.HttpPort;
+import io.stowage.server.http.Route;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,24 +29,15 @@ import org.slf4j.LoggerFactory;
 public final class AdminServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
 
-    static {
-        // The JDK's server waits for ever for a slow request, unless told otherwise before its first use.
-        limit("sun.net.httpserver.maxReqTime", "10");
-        limit("sun.net.httpserver.maxRspTime", "60");
-        limit("jdk.httpserver.maxConnections", "64");
-    }
+    private final HttpPort port;
 
-    private final HttpServer http;
-    private final ExecutorService threads;
-    private final HostStatus status;
-    private final String version;
-
-    private AdminServer(final HttpServer http, final HostStatus status, final String version) {
-        this.http = http;
-        this.status = status;
-        this.version = version;
-        this.threads = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("stowage-admin-", 0).factory());
+    private AdminServer(final AdminSettings settings, final HostStatus status) throws IOException {
+        port = new HttpPort(
+                "stowage-admin",
+                settings.address(),
+                routes(status, settings.version()),
+                SystemNanoClock.INSTANCE,
+                line -> LOGGER.warn("admin port: {}", line));
     }
 
     /**
@@ -57,9 +51,8 @@ public final class AdminServer implements AutoCloseable {
             return null;
         }
         try {
-            final AdminServer server =
-                    new AdminServer(HttpServer.create(settings.address(), 0), status, settings.version());
-            server.start();
+            final AdminServer server = new AdminServer(settings, status);
+            LOGGER.info("metrics, health and readiness at {}", server.url());
             return server;
         } catch (final IOException | RuntimeException e) {
             LOGGER.warn(
@@ -71,82 +64,51 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    private void start() {
+    private static Map<String, Route> routes(final HostStatus status, final String version) {
         final HostMetrics metrics = new HostMetrics(status, version);
         final PrometheusRegistry all = registry(metrics.ofAll());
         JvmMetrics.builder().register(all);
-        http.createContext("/", this::onIndex);
-        http.createContext("/metrics", new MetricsHandler(all));
-        http.createContext("/metrics/chunks", new MetricsHandler(registry(metrics.ofChunks())));
-        http.createContext("/livez", this::onLive);
-        http.createContext("/readyz", this::onReady);
-        http.createContext("/version", this::onVersion);
-        http.setExecutor(threads);
-        http.start();
-        LOGGER.info("metrics, health and readiness at {}", url());
+        final Map<String, Route> routes = new LinkedHashMap<>();
+        routes.put("/metrics", scraped(all));
+        routes.put("/metrics/chunks", scraped(registry(metrics.ofChunks())));
+        routes.put("/livez", Route.quick(request -> live(status)));
+        routes.put("/readyz", Route.quick(request -> ready(status)));
+        routes.put("/version", Route.quick(request -> version(status, version)));
+        final Answer index =
+                Answer.text(HTTP_OK, "stowage " + version + '\n' + String.join("\n", routes.keySet()) + '\n');
+        routes.put("/", Route.quick(request -> index));
+        return routes;
     }
 
     /** Where it listens: as in {@code http://localhost:5707}. */
     public String url() {
-        final InetSocketAddress address = http.getAddress();
+        final InetSocketAddress address = port.address();
         return "http://" + Figures.address(address.getHostString(), address.getPort());
     }
 
-    private void onIndex(final HttpExchange exchange) throws IOException {
-        if (exchange.getRequestURI().getPath().equals("/")) {
-            answer(
-                    exchange,
-                    HttpURLConnection.HTTP_OK,
-                    "stowage " + version + "\n/metrics\n/metrics/chunks\n/livez\n/readyz\n/version\n");
-        } else {
-            answer(exchange, HttpURLConnection.HTTP_NOT_FOUND, "nothing here; / lists what there is\n");
-        }
-    }
-
-    private void onLive(final HttpExchange exchange) throws IOException {
+    private static Answer live(final HostStatus status) {
         final Throwable failure = status.failure();
-        if (failure == null) {
-            answer(exchange, HttpURLConnection.HTTP_OK, "alive\n");
-        } else {
-            answer(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "stopped: " + failure.getMessage() + '\n');
-        }
+        return failure == null
+                ? Answer.text(HTTP_OK, "alive\n")
+                : Answer.text(HTTP_UNAVAILABLE, "stopped: " + failure.getMessage() + '\n');
     }
 
-    private void onReady(final HttpExchange exchange) throws IOException {
+    private static Answer ready(final HostStatus status) {
         final String obstacle = status.obstacle();
-        if (obstacle.isEmpty()) {
-            answer(exchange, HttpURLConnection.HTTP_OK, "ready\n");
-        } else {
-            answer(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "waits for " + obstacle + '\n');
-        }
+        return obstacle.isEmpty()
+                ? Answer.text(HTTP_OK, "ready\n")
+                : Answer.text(HTTP_UNAVAILABLE, "waits for " + obstacle + '\n');
     }
 
-    private void onVersion(final HttpExchange exchange) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        answer(
-                exchange,
-                HttpURLConnection.HTTP_OK,
-                "{\"version\":\"" + version + "\",\"cluster\":\"" + Objects.toString(status.cluster(), "")
-                        + "\",\"java\":\"" + Runtime.version() + "\"}\n");
+    private static Answer version(final HostStatus status, final String version) {
+        final String json = "{\"version\":\"" + version + "\",\"cluster\":\"" + Objects.toString(status.cluster(), "")
+                + "\",\"java\":\"" + Runtime.version() + "\"}\n";
+        return new Answer(HTTP_OK, "application/json", json.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    private static void answer(final HttpExchange exchange, final int code, final String text) throws IOException {
-        try (exchange) {
-            final String method = exchange.getRequestMethod();
-            if (!method.equals("GET") && !method.equals("HEAD")) {
-                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, -1);
-                return;
-            }
-            exchange.getResponseHeaders().putIfAbsent("Content-Type", List.of("text/plain; charset=utf-8"));
-            final byte[] body = text.getBytes(StandardCharsets.UTF_8);
-            if (method.equals("HEAD")) {
-                exchange.sendResponseHeaders(code, -1);
-            } else {
-                exchange.sendResponseHeaders(code, body.length);
-                exchange.getResponseBody().write(body);
-            }
-        }
+    private static Route scraped(final PrometheusRegistry registry) {
+        final PrometheusScrapeHandler handler = new PrometheusScrapeHandler(registry);
+        return Route.slow(request -> Scrape.answer(handler, request));
     }
 
     private static PrometheusRegistry registry(final MultiCollector collector) {
@@ -155,15 +117,8 @@ public final class AdminServer implements AutoCloseable {
         return registry;
     }
 
-    private static void limit(final String property, final String value) {
-        if (System.getProperty(property) == null) {
-            System.setProperty(property, value);
-        }
-    }
-
     @Override
     public void close() {
-        http.stop(0);
-        threads.shutdownNow();
+        port.close();
     }
 }

@@ -1,0 +1,218 @@
+package io.stowage.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What callers can take of the port, and what they cannot. Its clock moves only where a test moves it. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class HttpPortTest {
+    private static final int LARGE_BYTES = 4 << 20;
+    private static final String HERE = "127.0.0.1";
+    private static final String ELSEWHERE = "127.0.0.2";
+
+    private final AtomicLong nowNs = new AtomicLong();
+    private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Answer> slowPage = new CompletableFuture<>();
+    private final List<Socket> sockets = new ArrayList<>();
+    private HttpPort port;
+
+    @BeforeEach
+    void open() throws IOException {
+        final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write(new byte[LARGE_BYTES]);
+        }
+        final Map<String, Route> routes = Map.of(
+                "/livez", Route.quick(request -> Answer.text(200, "alive")),
+                "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
+                "/slow", Route.slow(request -> slowPage.join()),
+                "/other", Route.slow(request -> Answer.text(200, request.query())));
+        port = new HttpPort("port", new InetSocketAddress(HERE, 0), routes, nowNs::get, log::add);
+    }
+
+    @AfterEach
+    void close() {
+        slowPage.cancel(false);
+        CloseHelper.closeAll(sockets);
+        port.close();
+    }
+
+    @Test
+    void shouldTakePlacesFromTheAddressThatHoldsMost() throws IOException {
+        final Socket oldest = send(ELSEWHERE, "GET /livez HTTP/1.1\r\n");
+        final Socket first = send(HERE, "");
+        for (int i = 0; i < HttpPort.MAX_QUIET + 50; i++) {
+            send(HERE, i % 2 == 0 ? "" : "GET /li");
+        }
+
+        assertThat(get("/livez")).endsWith("alive");
+        assertThat(rest(first)).isEmpty();
+        oldest.getOutputStream().write('\n');
+        assertThat(rest(oldest)).endsWith("alive");
+        assertThat(log).containsExactly("127.0.0.1 was cut off: too many connections");
+    }
+
+    @Test
+    void shouldCutOffWhoIsQuietOrStopsReading() throws IOException {
+        final Socket quiet = send(HERE, "GET /livez HT");
+        final Socket reader = beginLarge(HERE);
+
+        // The reader's socket may still be filling, which counts as reading.
+        while (isHeld(reader)) {
+            nowNs.addAndGet(Connection.IDLE_NS);
+            assertThat(get("/livez")).endsWith("alive");
+        }
+
+        assertThat(rest(quiet)).isEmpty();
+        assertThat(log.peek()).isEqualTo("127.0.0.1 was cut off: too slow");
+    }
+
+    @Test
+    void shouldKeepFewAnswersForSlowReaders() throws IOException {
+        final Socket other = beginLarge(ELSEWHERE);
+        final List<Socket> readers = new ArrayList<>();
+        for (int i = 0; i < 2 * HttpPort.MAX_SENDING; i++) {
+            readers.add(beginLarge(HERE));
+        }
+
+        assertThat(get("/livez")).endsWith("alive");
+        assertThat(readers.stream().filter(HttpPortTest::isHeld)).hasSize(HttpPort.MAX_SENDING - 1);
+        assertThat(rest(other).length()).isGreaterThan(LARGE_BYTES);
+    }
+
+    @Test
+    void shouldLetEachAddressWaitForItsShareOfASlowPage() throws IOException {
+        final List<Socket> waiting = new ArrayList<>();
+        for (int i = 0; i < HttpPort.MAX_WAITING; i++) {
+            final String from = "127.0.0." + (1 + i / HttpPort.MAX_WAITING_OF_CALLER);
+            waiting.add(send(from, "GET /slow HTTP/1.1\r\n\r\n"));
+            if (i == HttpPort.MAX_WAITING_OF_CALLER - 1) {
+                assertThat(get("/livez")).endsWith("alive");
+                assertThat(get("/slow")).startsWith("HTTP/1.1 503");
+            }
+        }
+
+        assertThat(get("/other?made")).endsWith("made");
+        assertThat(rest(send("127.0.0.99", "GET /slow HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+        slowPage.complete(Answer.text(200, "at last"));
+        assertThat(waiting).allSatisfy(socket -> assertThat(rest(socket)).endsWith("at last"));
+    }
+
+    @Test
+    void shouldLogOneLineForCallersThatBreakOff() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            beginLarge(HERE).close();
+        }
+
+        assertThat(log.take())
+                .startsWith("127.0.0.1 broke off while it was answered: ")
+                .hasLineCount(1);
+        assertThat(get("/livez")).endsWith("alive");
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void shouldSayThatAPageFailed() throws Exception {
+        slowPage.completeExceptionally(new IllegalStateException("broken"));
+
+        assertThat(get("/slow")).startsWith("HTTP/1.1 500");
+        assertThat(log.take()).contains("/slow could not be made", "broken");
+    }
+
+    @Test
+    void shouldUnpackAPageOnlyForWhoWantsItPlain() throws IOException {
+        final String plain = rest(send(HERE, "GET /large HTTP/1.1\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
+        final String packed = rest(send(HERE, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
+
+        assertThat(plain.substring(0, 200))
+                .contains("Content-Length: " + LARGE_BYTES)
+                .doesNotContain("gzip");
+        assertThat(body(plain).length).isEqualTo(LARGE_BYTES);
+        assertThat(packed).contains("Content-Encoding: gzip", "Content-Length: " + body(packed).length);
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(body(packed))).readAllBytes().length)
+                .isEqualTo(LARGE_BYTES);
+    }
+
+    @Test
+    void shouldRefuseWhatIsNoRequestForAPage() throws IOException {
+        for (final String nonsense : List.of(
+                "\n\n",
+                "GET /livez\r\n\r\n",
+                "GET /%zz HTTP/1.1\r\n\r\n",
+                "GET /livez HTTP/1.1\r\nno colon\r\n\r\n",
+                "GET /livez HTTP/1.1\r\nA: " + "a".repeat(Connection.MAX_HEAD_BYTES) + "\r\n\r\n")) {
+            assertThat(rest(send(HERE, nonsense))).startsWith("HTTP/1.1 400");
+        }
+        assertThat(rest(send(HERE, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
+                .startsWith("HTTP/1.1 405");
+        assertThat(rest(send(HERE, "HEAD /livez HTTP/1.0\n\n")))
+                .contains("Content-Length: 5")
+                .endsWith("\r\n\r\n");
+        assertThat(log).isEmpty();
+    }
+
+    private String get(final String path) throws IOException {
+        return rest(send(HERE, "GET " + path + " HTTP/1.1\r\n\r\n"));
+    }
+
+    /** Asks for more than sockets hold, and reads one byte of it. */
+    private Socket beginLarge(final String from) throws IOException {
+        final Socket socket = send(from, "GET /large HTTP/1.1\r\n\r\n");
+        assertThat(socket.getInputStream().read()).isEqualTo('H');
+        return socket;
+    }
+
+    private Socket send(final String from, final String text) throws IOException {
+        final Socket socket = new Socket();
+        sockets.add(socket);
+        socket.setReceiveBufferSize(128 << 10);
+        socket.bind(new InetSocketAddress(from, 0));
+        socket.connect(port.address());
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+        return socket;
+    }
+
+    /** A connection that was reset takes no byte. */
+    private static boolean isHeld(final Socket socket) {
+        try {
+            socket.getOutputStream().write(0);
+            return true;
+        } catch (final IOException reset) {
+            return false;
+        }
+    }
+
+    private static String rest(final Socket socket) throws IOException {
+        try (socket) {
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        } catch (final SocketException reset) {
+            return "";
+        }
+    }
+
+    private static byte[] body(final String answer) {
+        return answer.substring(answer.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

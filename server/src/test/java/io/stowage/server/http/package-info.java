@@ -1,0 +1,4 @@
+@NullMarked
+package io.stowage.server.http;
+
+import org.jspecify.annotations.NullMarked;
