@@ -2,7 +2,6 @@ package io.stowage.client;
 
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
-import io.aeron.driver.MediaDriver;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
@@ -42,7 +41,7 @@ public final class SessionContext implements AutoCloseable {
     private boolean ownsAeron;
     private @Nullable String aeronDirectoryName;
     private boolean embedsDriver;
-    private @Nullable MediaDriver driver;
+    private @Nullable OwnDriver driver;
     private String channel = Protocol.IPC_CHANNEL;
     private int streamId = Protocol.INGRESS_STREAM_ID;
     private @Nullable String responseChannel;
@@ -526,7 +525,7 @@ public final class SessionContext implements AutoCloseable {
 
     private void makeAeron(final Deadline deadline) {
         if (embedsDriver) {
-            driver = OwnDriver.launch(errorHandler);
+            driver = OwnDriver.ofSession(errorHandler);
             aeronDirectoryName = driver.aeronDirectoryName();
         }
         try {

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -155,7 +156,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldRunAMediaDriverOfItsOwn() {
+    void shouldRunASmallPrivateMediaDriverOfItsOwn() throws IOException {
         try (ScriptedServer udp = new ScriptedServer(DRIVER.aeron(), "aeron:udp?endpoint=127.0.0.1:0")) {
             final SessionContext session = new SessionContext()
                     .embeddedDriver(true)
@@ -167,8 +168,16 @@ class StowageClientTest {
                 directory = session.aeron().context().aeronDirectory();
                 assertThat(client.state()).isEqualTo(StowageClient.State.OPEN);
                 assertThat(directory).exists().isNotEqualTo(new File(DRIVER.directory()));
+                assertThat(Files.getPosixFilePermissions(
+                                directory.getParentFile().toPath()))
+                        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+                // Once all terms were written to, it must still fit into the 64 MiB of a container.
+                try (Stream<Path> files = Files.walk(directory.toPath())) {
+                    assertThat(files.mapToLong(file -> file.toFile().length()).sum())
+                            .isLessThan(50L << 20);
+                }
             }
-            assertThat(directory).doesNotExist();
+            assertThat(directory.getParentFile()).doesNotExist();
         }
     }
 

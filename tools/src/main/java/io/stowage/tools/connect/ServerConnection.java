@@ -1,11 +1,9 @@
 package io.stowage.tools.connect;
 
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
 import io.stowage.client.MemberAnswer;
+import io.stowage.client.OwnDriver;
 import io.stowage.client.RollCall;
 import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
@@ -41,7 +39,7 @@ public final class ServerConnection implements AutoCloseable {
     private final long timeoutNs;
     private final ClientSecrets secrets;
     private final @Nullable UUID clusterId;
-    private final @Nullable MediaDriver driver;
+    private final @Nullable OwnDriver driver;
     private final Aeron aeron;
 
     private ServerConnection(
@@ -49,7 +47,7 @@ public final class ServerConnection implements AutoCloseable {
             final long timeoutNs,
             final ClientSecrets secrets,
             final @Nullable UUID clusterId,
-            final @Nullable MediaDriver driver,
+            final @Nullable OwnDriver driver,
             final Aeron aeron) {
         this.target = target;
         this.timeoutNs = timeoutNs;
@@ -62,7 +60,7 @@ public final class ServerConnection implements AutoCloseable {
     static ServerConnection open(
             final Target target, final long timeoutNs, final ClientSecrets secrets, final @Nullable UUID clusterId) {
         final String foreign = target.aeronDirectory();
-        final MediaDriver own = foreign == null ? launchDriver() : null;
+        final OwnDriver own = foreign == null ? launchDriver() : null;
         final String directory = own == null ? String.valueOf(foreign) : own.aeronDirectoryName();
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
@@ -167,19 +165,12 @@ public final class ServerConnection implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    private static MediaDriver launchDriver() {
-        final String directory = CommonContext.generateRandomDirName();
-        return MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(directory)
-                .cachedEpochClock(new DriverClock(directory))
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
+    private static OwnDriver launchDriver() {
+        return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
                 // For a person, or an agent, a millisecond is nothing; a processor is not.
                 .sharedIdleStrategy(IdleStrategyKind.SLEEP.create())
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
-                .termBufferSparseFile(true)
                 .errorHandler(SILENT));
     }
 }

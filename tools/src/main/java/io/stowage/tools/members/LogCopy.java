@@ -1,6 +1,5 @@
 package io.stowage.tools.members;
 
-import io.aeron.CommonContext;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
@@ -9,9 +8,9 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.security.CredentialsSupplier;
 import io.stowage.client.ClusterCredentials;
+import io.stowage.client.OwnDriver;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.DriverClock;
@@ -66,7 +65,7 @@ final class LogCopy implements AutoCloseable {
     private final LogCopySource source;
     private final ResourceStack opened = new ResourceStack();
     private final LogCopyEvents events = new LogCopyEvents();
-    private final String aeronDirectory = CommonContext.generateRandomDirName();
+    private final String aeronDirectory;
     private final ClusterBackup backup;
     private final ErrorHandler silent = toldByTheEvents -> {};
     private volatile boolean hasEnded;
@@ -80,7 +79,7 @@ final class LogCopy implements AutoCloseable {
         this.source = source;
         try {
             lock();
-            opened.keep(MediaDriver.launch(driverContext()));
+            aeronDirectory = opened.keep(OwnDriver.launch(this::adjust)).aeronDirectoryName();
             // Where a copy before this one did not end in order.
             ArchiveEnds.mend(to.resolve(ARCHIVE).toFile());
             opened.keep(Archive.launch(archiveContext()));
@@ -230,17 +229,11 @@ final class LogCopy implements AutoCloseable {
         }
     }
 
-    private MediaDriver.Context driverContext() {
-        return new MediaDriver.Context()
-                .aeronDirectoryName(aeronDirectory)
-                .cachedEpochClock(new DriverClock(aeronDirectory))
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
+    private void adjust(final MediaDriver.Context driver) {
+        driver.cachedEpochClock(new DriverClock(driver.aeronDirectoryName()))
                 .sharedIdleStrategy(IdleStrategyKind.BACKOFF.create())
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
-                .termBufferSparseFile(true)
                 .nameResolver(source.names())
                 .errorHandler(silent);
     }

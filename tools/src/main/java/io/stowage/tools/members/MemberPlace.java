@@ -1,8 +1,6 @@
 package io.stowage.tools.members;
 
-import io.aeron.CommonContext;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
+import io.stowage.client.OwnDriver;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.RecordedLog;
@@ -56,14 +54,10 @@ final class MemberPlace {
     static void requireSilence(final MemberEndpoints.Member member, final String host) {
         final MemberEndpoints.Member old = new MemberEndpoints.Member(member.id(), host, member.port());
         final String facing = OwnAddress.facing(List.of(old));
-        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(CommonContext.generateRandomDirName())
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(IdleStrategyKind.BACKOFF.create())
-                .publicationTermBufferLength(TERM_LENGTH)
-                .errorHandler(toldByTheAnswer -> {}))) {
+        try (OwnDriver driver =
+                OwnDriver.launch(context -> context.sharedIdleStrategy(IdleStrategyKind.BACKOFF.create())
+                        .publicationTermBufferLength(TERM_LENGTH)
+                        .errorHandler(toldByTheAnswer -> {}))) {
             if (RecordedLog.isThere(driver.aeronDirectoryName(), old.archive(), facing, ANSWER_TIMEOUT_NS)) {
                 throw new ToolException("member " + member.id() + " still runs at " + old.ingress()
                         + ": stop it there ('systemctl stop stowage'), see that it stays stopped"
