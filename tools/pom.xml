@@ -268,6 +268,14 @@
                   <dst>/usr/share/doc/stowage/copyright</dst>
                 </data>
                 <data>
+                  <type>directory</type>
+                  <src>${project.build.directory}/debian</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/doc/stowage</prefix>
+                  </mapper>
+                </data>
+                <data>
                   <type>file</type>
                   <src>${project.build.directory}/generated-sources/license/THIRD-PARTY.txt</src>
                   <dst>/usr/share/doc/stowage/THIRD-PARTY.txt</dst>
@@ -299,6 +307,23 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>debian-changelog</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>sh</executable>
+              <workingDirectory>${project.build.directory}</workingDirectory>
+              <arguments>
+                <argument>${project.basedir}/src/main/deb/changelog.sh</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>container-image</id>
             <phase>package</phase>

@@ -63,6 +63,18 @@ class DebianPackageIT {
     }
 
     @Test
+    void shouldHaveTheChangelogsThatDebianWants() throws Exception {
+        final Path docs = scratch.resolve("data/usr/share/doc/stowage");
+
+        assertThat(Command.run(
+                        "gzip", "-dc", docs.resolve("changelog.Debian.gz").toString()))
+                .startsWith("stowage (" + VERSION + ") ")
+                .containsPattern("(?m)^ -- .+ <.+>  \\w{3}, \\d\\d \\w{3} \\d{4} [0-9:]{8} \\+0000$");
+        assertThat(Command.run("gzip", "-dc", docs.resolve("changelog.gz").toString()))
+                .startsWith("# Changelog");
+    }
+
+    @Test
     void shouldBelongToRootAlone() throws Exception {
         final List<String> files = Command.run(
                         "tar",
