@@ -32,7 +32,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} refuses commands, for its disk is full"
+          summary: "The disk of {{ $labels.instance }} is full: a server refuses commands, a member is about to stop"
           action: "Make room on the disk of its data directory"
       - alert: StowageDataAtRisk
         expr: sum(stowage_em_missing_segments{may_lose="none"}) > 0

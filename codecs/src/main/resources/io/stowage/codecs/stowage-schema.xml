@@ -99,6 +99,7 @@
       <validValue name="DISK_GONE" description="The daemon of a chunk does not find its disk">0</validValue>
       <validValue name="REGISTRATION_REFUSED" description="A disk carries the id of a chunk that is alive elsewhere">1</validValue>
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
+      <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set where it stands alone; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>

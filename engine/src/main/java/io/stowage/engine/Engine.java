@@ -1,6 +1,7 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
@@ -155,6 +156,16 @@ public final class Engine implements AutoCloseable {
      */
     public void levelHeldBy(final long members) {
         queries.levelHeldBy(members);
+    }
+
+    /** Tells that the disk of this host is nearly full: for operators alone, and no part of the state. A server that stands alone is member -1. */
+    public void noteFullDisk(final int member, final byte[] directory, final long neededBytes, final long freeBytes) {
+        tables.troubles.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
+    }
+
+    /** The disk of this host has room. */
+    public void settleFullDisk(final int member) {
+        tables.troubles.settle(TroubleKind.SERVER_DISK_FULL, member);
     }
 
     /** Whether a message asks and changes nothing: true for queries, which are not logged. */

@@ -8,6 +8,7 @@ import io.stowage.server.admin.StateQueries;
 import io.stowage.server.ingress.JournalState;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.JournalAppender;
+import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
@@ -19,15 +20,22 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     private final Engine engine;
     private final LoopMeter meter;
     private final long neededBytes;
+    private final DiskNotice disk;
     private ReplySink sink = ReplySink.NONE;
     private long timestampMs;
     private long position;
 
-    CommandLog(final JournalAppender appender, final Engine engine, final LoopMeter meter, final long neededBytes) {
+    CommandLog(
+            final JournalAppender appender,
+            final Engine engine,
+            final LoopMeter meter,
+            final Path directory,
+            final long neededBytes) {
         this.appender = appender;
         this.engine = engine;
         this.meter = meter;
         this.neededBytes = neededBytes;
+        this.disk = new DiskNotice(engine, DiskNotice.ALONE, directory, neededBytes);
         checkSpace();
     }
 
@@ -89,7 +97,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
 
     /** Asks the file system for its free space; cheap enough for every second, too dear for every batch. */
     boolean checkSpace() {
-        appender.checkSpace();
+        disk.tell(appender.checkSpace(), appender.freeBytes());
         return appender.hasSpace();
     }
 

@@ -59,8 +59,8 @@ record RecoveredState(
             final JournalAppender appender = journal.appender();
             final HostEntries entries = new HostEntries();
             final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
-            final CommandLog log =
-                    new CommandLog(appender, engine, meter, ctx.journal().minFreeBytes());
+            final CommandLog log = new CommandLog(
+                    appender, engine, meter, ctx.directory(), ctx.journal().minFreeBytes());
             final RequestBatch batch =
                     new RequestBatch(appender, ctx.epochClock(), engine.timestampMs(), ctx.maxBatchCommands());
             if (!engine.isStarted()) {

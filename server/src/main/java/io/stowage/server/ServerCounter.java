@@ -71,7 +71,7 @@ public enum ServerCounter {
     /** Batches written into the journal. */
     BATCHES(1011, "batches", Metric.Type.COUNTER, "stowage_batches", "batches written into the journal"),
 
-    /** 1 while commands are refused because the disk is nearly full, else 0. */
+    /** 1 while the disk is nearly full: a server refuses commands, a member is about to stop, else 0. */
     DISK_FULL(
             1012,
             "disk full",

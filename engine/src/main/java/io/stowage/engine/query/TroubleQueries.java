@@ -62,6 +62,9 @@ final class TroubleQueries {
     }
 
     private boolean lasts(final Trouble trouble, final long nowMs) {
+        if (trouble.kind == TroubleKind.SERVER_DISK_FULL) {
+            return true;
+        }
         if (trouble.kind == TroubleKind.REPORT_REFUSED) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }

@@ -63,6 +63,16 @@ public final class Troubles {
         trouble.port = port;
     }
 
+    /** The host's own disk has too little room. Of a long path the beginning is kept, which names the disk. */
+    public void noteFullDisk(
+            final int member, final long nowMs, final byte[] directory, final long neededBytes, final long freeBytes) {
+        final Trouble trouble = note(TroubleKind.SERVER_DISK_FULL, member, nowMs);
+        trouble.reason = Reason.DISK_FULL;
+        trouble.expected = neededBytes;
+        trouble.found = freeBytes;
+        System.arraycopy(directory, 0, trouble.text, 0, Math.min(directory.length, trouble.text.length));
+    }
+
     /** A trouble is over, if there was one. */
     public void settle(final TroubleKind kind, final int subject) {
         final int index = indexOf(kind, subject);

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,10 @@ public record Diagnosis(List<Finding> findings) {
     public static Diagnosis of(final Observation seen) {
         final List<Finding> findings = new ArrayList<>();
         addMembers(findings, seen.members());
-        if (seen.clockApartMs() > CLOCKS_APART_MS) {
+        final Optional<ServerDisk> fullDisk = ServerDisk.full(seen);
+        fullDisk.ifPresent(disk -> findings.add(disk.finding()));
+        if (seen.clockApartMs() > CLOCKS_APART_MS
+                && fullDisk.filter(ServerDisk::refusesCommands).isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
                     "the time of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())

@@ -13,6 +13,11 @@ public enum HealthCode {
             "start what is down, and see that this machine reaches all members; 'stowage cluster status' shows them",
             Level.WARN,
             Level.ERROR),
+    /** No room for the log. */
+    SERVER_DISK_FULL(
+            "The disk of the server, or of the member that leads, has less than `journal.min-free-bytes` free. A server refuses all commands, and loses nothing; a member stops once the disk takes no more.",
+            "make room on that disk, but delete nothing in the data directory: a server goes on by itself. In a cluster look at the disks of all members, and start those again whose journal has ended",
+            Level.ERROR),
     /** The log's time is not this machine's. */
     CLOCKS_DIFFER(
             "The time of the cluster and that of this machine are more than 10 s apart.",

@@ -8,6 +8,7 @@ import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
@@ -69,7 +70,9 @@ public final class Status extends ListCommand {
             final Diagnosis diagnosis,
             final int maintained) {
         final ClusterStatus s = seen.status();
-        final List<HeadroomRow> headroom = seen.headroom();
+        final ServerDisk fullDisk = ServerDisk.full(seen).orElse(null);
+        final boolean isRefusing = fullDisk != null && fullDisk.refusesCommands();
+        final List<HeadroomRow> headroom = isRefusing ? List.of() : seen.headroom();
         final List<String> lines = new ArrayList<>();
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
@@ -83,6 +86,12 @@ public final class Status extends ListCommand {
         lines.add("capacity  " + tier(s.capacityAllocated(), s.capacityBytes()));
         if (s.performanceBytes() > 0) {
             lines.add("perform.  " + tier(s.performanceAllocated(), s.performanceBytes()));
+        }
+        if (fullDisk != null) {
+            lines.add(
+                    isRefusing
+                            ? "room      none is given out until the server's own disk has room again"
+                            : "room      is given out only while the members' own disks last");
         }
         for (int i = 0; i < headroom.size(); i++) {
             final HeadroomRow row = headroom.get(i);

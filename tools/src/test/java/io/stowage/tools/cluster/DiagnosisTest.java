@@ -260,6 +260,17 @@ class DiagnosisTest {
                 .containsExactly("CLOCKS_DIFFER: the time of the cluster and of this machine are 1 min 30 s apart");
     }
 
+    /** Not even ticks are written then. */
+    @Test
+    void shouldBlameTheFullDiskAndNotTheClocks() {
+        seen.clockApartMs = 90_000;
+        seen.troubles = List.of(new TroubleRow(
+                TroubleKind.SERVER_DISK_FULL, -1, Reason.DISK_FULL, 256 << 20, 200 << 20, "", 0, "/data"));
+
+        assertThat(seen.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.SERVER_DISK_FULL);
+        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
+    }
+
     /** The last ones are silent. */
     private Diagnosis ofMembers(final int count, final int heard) {
         seen.members = IntStream.range(0, count)

@@ -40,6 +40,10 @@ final class MemberCounters {
         counters.set(ServerCounter.REPLIES_WAITING, replies.waitingBytes());
     }
 
+    void publish(final MemberDisk disk) {
+        counters.set(ServerCounter.DISK_FULL, disk.isFull() ? 1 : 0);
+    }
+
     void publish(final MemberCoordinator coordinator) {
         counters.set(ServerCounter.STATE_HASH_VOTES, coordinator.votes());
         counters.set(ServerCounter.STATE_HASHES_AGREED, coordinator.agreements());

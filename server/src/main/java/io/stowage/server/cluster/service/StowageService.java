@@ -67,6 +67,7 @@ public final class StowageService implements ClusteredService {
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberJournal journal;
+    private final MemberDisk disk;
     private final RulesUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
@@ -96,6 +97,7 @@ public final class StowageService implements ClusteredService {
         this.ctx = ctx;
         this.engine = engine;
         this.journal = journal;
+        this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
         this.failure = host.failure();
@@ -319,6 +321,7 @@ public final class StowageService implements ClusteredService {
             final int workCount = replies().work()
                     + coordinator().work(nowNs)
                     + journal.work(nowNs)
+                    + disk.work(nowNs)
                     + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                     + host.status().queries().answer(engine);
             figures.logPosition(cluster().logPosition());
@@ -588,6 +591,7 @@ public final class StowageService implements ClusteredService {
                     meter,
                     host.errorHandler().count());
             published.publish(coordinator());
+            published.publish(disk);
         }
     }
 

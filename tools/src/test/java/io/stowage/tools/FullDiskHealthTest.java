@@ -1,0 +1,153 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.stowage.engine.Limits;
+import io.stowage.faults.FreePorts;
+import io.stowage.faults.SmallDisk;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.journal.Journal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator is told while the disk of a server is full. On a small file system in memory, which takes the right to mount. */
+@Timeout(300)
+class FullDiskHealthTest {
+    /** Only the ballast takes memory: a member's archive wants this much free. */
+    private static final long DISK_BYTES = 256 << 20;
+
+    private static final long NEEDED_BYTES = 224 << 20;
+    private static final AdminSettings ADMIN = new AdminSettings("127.0.0.1", 0, "1.2.3");
+
+    @TempDir
+    private Path scratch;
+
+    private SmallDisk disk;
+
+    @BeforeEach
+    void mount() {
+        try {
+            disk = SmallDisk.mount(scratch, DISK_BYTES);
+        } catch (final IOException cannot) {
+            abort("no full disk can be made here: " + cannot.getMessage());
+        }
+    }
+
+    @AfterEach
+    void unmount() throws IOException {
+        if (disk != null) {
+            disk.close();
+        }
+    }
+
+    @Test
+    void shouldNameTheDiskOfAServer() throws IOException {
+        final int port = FreePorts.inARow(2);
+        final StandaloneServer.Context context = new StandaloneServer.Context()
+                .directory(disk.root().resolve("data"))
+                .endpoint("localhost:" + port)
+                .limits(Limits.small())
+                .maxCommandBytes(64 << 10)
+                .admin(ADMIN);
+        shrink(context.journal());
+        try (StandaloneServer server = StandaloneServer.launch(context)) {
+            assertTold(
+                    server.adminUrl(), "localhost:" + port, "all commands are refused", "room      none is given out");
+        }
+    }
+
+    @Test
+    void shouldNameTheDiskOfAMember() throws IOException {
+        final String members = "0=localhost:" + FreePorts.inARow(10);
+        final ClusterMemberContext context = new ClusterMemberContext()
+                .directory(disk.root().resolve("data"))
+                .clusterId(new UUID(0x57, 0x0D))
+                .members(members)
+                .memberId(0)
+                .limits(Limits.small())
+                .maxCommandBytes(64 << 10)
+                .idleStrategy(IdleStrategyKind.BACKOFF)
+                .admin(ADMIN);
+        context.log().termLength(1 << 20).segmentBytes(1 << 20);
+        context.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
+        context.sessions().maxSessions(64).responseTermBufferLength(256 << 10);
+        shrink(context.journal());
+        try (ClusterMember member = ClusterMember.launch(context)) {
+            assertTold(
+                    member.adminUrl(),
+                    "cluster:" + members,
+                    "member 0 is about to stop",
+                    "room      is given out only while");
+        }
+    }
+
+    private void assertTold(final @Nullable String admin, final String address, final String effect, final String room)
+            throws IOException {
+        final String finding = "stowage_finding{code=\"SERVER_DISK_FULL\",level=\"error\"} ";
+        assertThat(Cli.run("status", "--timeout", "60", "--connect", address).text())
+                .doesNotContain(effect, room);
+        awaitMetric(admin, finding + "0.0");
+
+        // when
+        disk.fillUpTo(NEEDED_BYTES - (8 << 20));
+        awaitMetric(admin, finding + "1.0");
+        awaitMetric(admin, "stowage_journal_disk_full 1.0");
+
+        // then
+        final Cli.Result health = Cli.run("health", "--check", "--timeout", "60", "--connect", address);
+        assertThat(health.status()).isNotZero();
+        assertThat(health.out().replaceAll("\\s+", " "))
+                .contains(
+                        "SERVER_DISK_FULL",
+                        effect + ": the disk of " + disk.root().resolve("data"),
+                        "make room")
+                .containsPattern("has 2[01][0-9.]+ MiB free, 224(\\.0)? MiB are needed");
+        assertThat(Cli.run("status", "--timeout", "60", "--connect", address).out())
+                .contains(effect, room);
+
+        // when
+        disk.free();
+        awaitMetric(admin, finding + "0.0");
+        awaitMetric(admin, "stowage_journal_disk_full 0.0");
+    }
+
+    private static void shrink(final Journal.Context journal) {
+        journal.cycleBytes(4 << 20)
+                .blockBytes(1 << 20)
+                .maxBatchBytes(128 << 10)
+                .reserveBytes(0)
+                .minFreeBytes(NEEDED_BYTES);
+    }
+
+    private static void awaitMetric(final @Nullable String admin, final String line) throws IOException {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(200);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (true) {
+            try (InputStream page = URI.create(admin + "/metrics").toURL().openStream()) {
+                if (new String(page.readAllBytes(), StandardCharsets.UTF_8).contains('\n' + line + '\n')) {
+                    return;
+                }
+            }
+            assertThat(System.nanoTime() - deadlineNs).as("waits for %s", line).isNegative();
+            idle.idle();
+        }
+    }
+}
