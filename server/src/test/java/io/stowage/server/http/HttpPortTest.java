@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -49,7 +50,7 @@ class HttpPortTest {
                 "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
                 "/slow", Route.slow(request -> slowPage.join()),
                 "/other", Route.slow(request -> Answer.text(200, request.query())));
-        port = new HttpPort("port", new InetSocketAddress(HERE, 0), routes, nowNs::get, log::add);
+        port = new HttpPort("port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
     }
 
     @AfterEach

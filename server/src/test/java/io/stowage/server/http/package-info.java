@@ -1,4 +1,0 @@
-@NullMarked
-package io.stowage.server.http;
-
-import org.jspecify.annotations.NullMarked;
