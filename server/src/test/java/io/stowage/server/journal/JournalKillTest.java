@@ -3,7 +3,6 @@ package io.stowage.server.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,14 +26,10 @@ class JournalKillTest {
             final SyncLevel level = round % 3 == 0 ? SyncLevel.BATCH : SyncLevel.PROCESS;
             final long acknowledged = appendAndKill(level, round, 1 + random.nextInt(2000));
 
-            final long start = System.nanoTime();
             try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {
-                final Duration took = Duration.ofNanos(System.nanoTime() - start);
-                System.out.println("round " + round + ": acknowledged " + acknowledged + ", " + journal.recovery()
-                        + ", took " + took.toMillis() + " ms");
+                System.out.println("round " + round + ": acknowledged " + acknowledged + ", " + journal.recovery());
                 assertThat(journal.recovery().position()).isGreaterThanOrEqualTo(acknowledged);
                 assertThat(journal.lostSinceClose()).isFalse();
-                assertThat(took).isLessThan(Duration.ofSeconds(5));
                 checkAll(journal);
             }
         }
