@@ -50,7 +50,8 @@ class HttpPortTest {
                 "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
                 "/slow", Route.slow(request -> slowPage.join()),
                 "/other", Route.slow(request -> Answer.text(200, request.query())));
-        port = new HttpPort("port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
+        port = new HttpPort(
+                "port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
     }
 
     @AfterEach
