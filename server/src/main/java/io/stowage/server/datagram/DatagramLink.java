@@ -49,7 +49,7 @@ public final class DatagramLink {
                 new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
     }
 
-    /** By the socket's thread: a datagram that nobody takes. */
+    /** By either thread: a datagram that nobody takes. */
     void countDropped() {
         droppedCount.incrementAndGet();
     }
@@ -62,7 +62,7 @@ public final class DatagramLink {
     /** By the socket's thread: a frame of an open session; false where there is no room. */
     boolean request(
             final long sessionId, final int sender, final DirectBuffer frame, final int offset, final int length) {
-        final int index = requests.tryClaim(REQUEST, REQUEST_OFFSET + length);
+        final int index = claim(requests, REQUEST, REQUEST_OFFSET + length);
         if (index < 0) {
             return false;
         }
@@ -98,12 +98,19 @@ public final class DatagramLink {
     }
 
     private void answer(final int kind, final long to, final DirectBuffer frame, final int offset, final int length) {
-        final int index = answers.tryClaim(kind, ANSWER_OFFSET + length);
+        final int index = claim(answers, kind, ANSWER_OFFSET + length);
         if (index >= 0) {
             answers.buffer().putLong(index, to);
             answers.buffer().putBytes(index + ANSWER_OFFSET, frame, offset, length);
             answers.commit(index);
+        } else {
+            countDropped();
         }
+    }
+
+    /** Negative where there is no room, now or ever: a ring throws at what is longer than an eighth of it. */
+    private static int claim(final OneToOneRingBuffer ring, final int kind, final int length) {
+        return length > ring.maxMsgLength() ? OneToOneRingBuffer.INSUFFICIENT_CAPACITY : ring.tryClaim(kind, length);
     }
 
     /** By the socket's thread. */

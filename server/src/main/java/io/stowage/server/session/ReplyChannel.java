@@ -89,6 +89,9 @@ public final class ReplyChannel {
             if (outcome != SendOutcome.QUEUED) {
                 return outcome;
             }
+        } else if (publication != null && length > maxFrameLength()) {
+            // It would never leave the queue, and nothing behind it either.
+            return SendOutcome.TOO_LONG;
         }
         queueUsed = true;
         return queue.add(buffer, offset, length) ? SendOutcome.QUEUED : SendOutcome.QUEUE_FULL;

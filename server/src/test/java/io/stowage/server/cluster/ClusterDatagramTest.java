@@ -65,6 +65,26 @@ class ClusterDatagramTest {
         }
     }
 
+    @Test
+    void shouldPutNoMoreIntoABatchThanItsChannelCarries() {
+        try (TestCluster cluster = new TestCluster(directory, 1, secrets);
+                DatagramChunks chunks = new DatagramChunks()) {
+            // given: the least term, whose longest message is 8 KiB
+            final ClusterMemberContext ctx = cluster.context(0);
+            ctx.media().termBufferLength(64 << 10);
+            cluster.start(0, ctx);
+
+            // when: more register at once than fit into that
+            for (int i = 0; i < 200; i++) {
+                chunks.add(cluster.datagramChannel(), Objects.requireNonNull(secrets.of(Role.CHUNK)));
+            }
+            chunks.await(() -> !cluster.member(0).isRunning() || !chunks.ids().contains(0));
+
+            // then
+            assertThat(cluster.member(0).failure()).isNull();
+        }
+    }
+
     private static long healthy(final TestCluster cluster) {
         try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             client.send(client.frames.statusQuery());

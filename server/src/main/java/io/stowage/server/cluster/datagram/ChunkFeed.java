@@ -79,7 +79,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     private static int capacity(final ClusterMemberContext ctx) {
-        return Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes());
+        return Math.min(Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes()), MemberSession.maxMessageLength(ctx));
     }
 
     /** Longest frame of a chunk, bytes. */

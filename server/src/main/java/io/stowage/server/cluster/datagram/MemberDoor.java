@@ -59,7 +59,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         if (!ChunkFeed.canTellOfAll(ctx)) {
             LOGGER.warn(
                     "chunks cannot speak in datagrams: a command of {} bytes cannot tell that all {} were heard; raise"
-                            + " server.max-command-bytes, or lower limits.chunks, on all members",
+                            + " server.max-command-bytes and media.term-bytes, or lower limits.chunks, on all members",
                     ChunkFeed.maxFrameLength(ctx),
                     ctx.limits().chunks());
             return null;

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.session;
 
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
@@ -78,6 +79,12 @@ public final class MemberSession implements EgressListener, AutoCloseable {
                 .errorHandler(toldByTheCall -> {}));
     }
 
+    /** Longest message that {@link #offer} takes, bytes: the session's channel has the terms of the member's media driver. */
+    public static int maxMessageLength(final ClusterMemberContext ctx) {
+        return FrameDescriptor.computeMaxMessageLength(ctx.media().termBufferLength())
+                - AeronCluster.SESSION_HEADER_LENGTH;
+    }
+
     private static String literal(final InetAddress address) {
         return address instanceof Inet6Address ? '[' + address.getHostAddress() + ']' : address.getHostAddress();
     }
@@ -123,16 +130,32 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return isOffered(frames.raiseLevel(++correlationId, level));
     }
 
-    /** Offers a message that nobody answers; false where it is not taken now. */
+    /**
+     * Offers a message that nobody answers; false where it is not taken now. Where the channel is closed or used up, the next
+     * {@link #poll} finds another leader, or the session lost.
+     *
+     * @param length at most {@link #maxMessageLength}.
+     */
     public boolean offer(final DirectBuffer message, final int length) {
         final AeronCluster found = cluster;
-        return found != null && state == State.OPEN && found.offer(message, 0, length) > 0;
+        try {
+            return found != null && state == State.OPEN && found.offer(message, 0, length) > 0;
+        } catch (final AeronException failed) {
+            // Aeron Cluster closes a channel that is not connected, which fails where the driver does not answer.
+            lose(String.valueOf(failed.getMessage()));
+            return false;
+        }
     }
 
     /** So that the cluster does not take it for dead. */
     public void keepAlive() {
-        if (cluster != null && state == State.OPEN) {
-            cluster.sendKeepAlive();
+        try {
+            if (cluster != null && state == State.OPEN) {
+                cluster.sendKeepAlive();
+            }
+        } catch (final AeronException failed) {
+            // As for an offer; this also throws where the channel is used up.
+            lose(String.valueOf(failed.getMessage()));
         }
     }
 
