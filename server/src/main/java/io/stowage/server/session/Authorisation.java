@@ -25,7 +25,7 @@ import java.util.function.IntPredicate;
  * <caption>Roles and what they may send</caption>
  * <tr><th>role</th><th>commands</th><th>queries</th></tr>
  * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space</td><td>all</td></tr>
- * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>all</td></tr>
+ * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>none</td></tr>
  * <tr><td>SERVICE_MANAGER</td><td>SetLicence; SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
  * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
@@ -63,8 +63,8 @@ public final class Authorisation {
         MemberStateHashDecoder.TEMPLATE_ID, RaiseMembersDecoder.TEMPLATE_ID, ChunkFramesDecoder.TEMPLATE_ID
     };
 
-    /** But chunks: their machines are many, and need to know of nothing but their own space. */
-    private static final int[] OF_EVERYBODY = of(Templates::isQuery);
+    /** Not for chunks: their machines are many, and need to know of nothing but their own space. */
+    private static final int[] QUERIES = of(Templates::isQuery);
 
     private final Map<Role, boolean[]> allowed = new EnumMap<>(Role.class);
     private final boolean[] known = new boolean[TEMPLATES];
@@ -78,10 +78,10 @@ public final class Authorisation {
      */
     public Authorisation(final boolean operatorMayActForOthers) {
         this.operatorMayActForOthers = operatorMayActForOthers;
-        allow(Role.EXTENT_MANAGER, OF_EXTENT_MANAGERS, OF_EVERYBODY);
+        allow(Role.EXTENT_MANAGER, OF_EXTENT_MANAGERS, QUERIES);
         allow(Role.CHUNK, OF_CHUNKS);
-        allow(Role.SERVICE_MANAGER, OF_SERVICE_MANAGERS, OF_EVERYBODY);
-        allow(Role.OPERATOR, OF_OPERATORS, OF_EVERYBODY);
+        allow(Role.SERVICE_MANAGER, OF_SERVICE_MANAGERS, QUERIES);
+        allow(Role.OPERATOR, OF_OPERATORS, QUERIES);
         if (operatorMayActForOthers) {
             allow(Role.OPERATOR, OF_EXTENT_MANAGERS, OF_CHUNKS);
         }

@@ -1,5 +1,8 @@
 package io.stowage.server.session;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.KeepAliveDecoder;
@@ -46,12 +49,24 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldLetEverybodyAsk() {
+    void shouldLetAllButChunksAsk() {
         final Authorisation authorisation = new Authorisation(false);
         for (final Role role : List.of(Role.EXTENT_MANAGER, Role.SERVICE_MANAGER, Role.OPERATOR)) {
             assertThat(QUERIES).allMatch(templateId -> authorisation.maySend(role, templateId));
         }
         assertThat(QUERIES).noneMatch(templateId -> authorisation.maySend(Role.CHUNK, templateId));
+    }
+
+    @Test
+    void shouldSayInItsTableWhoMayAsk() throws IOException {
+        final String source = Files.readString(Path.of("src/main/java/io/stowage/server/session/Authorisation.java"));
+        final Authorisation authorisation = Authorisation.ofMember(true);
+        for (final Role role :
+                List.of(Role.EXTENT_MANAGER, Role.CHUNK, Role.SERVICE_MANAGER, Role.OPERATOR, Role.MEMBER)) {
+            final int row = source.indexOf("<tr><td>" + role + "</td>");
+            assertThat(source.substring(row, source.indexOf("</tr>", row)))
+                    .endsWith(authorisation.maySend(role, QUERIES.getFirst()) ? "<td>all</td>" : "<td>none</td>");
+        }
     }
 
     @Test
