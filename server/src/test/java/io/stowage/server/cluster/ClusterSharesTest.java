@@ -1,5 +1,17 @@
 package io.stowage.server.cluster;
 
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import java.net.InetAddress;
+import java.net.DatagramSocket;
+import java.io.IOException;
+import io.stowage.server.FrameBuilder;
+import io.stowage.codecs.wire.Protocol;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.Publication;
+import io.aeron.Aeron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.Role;
@@ -18,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterSharesTest {
     private static final int MAX_SESSIONS = 16;
+
+    /** More than all sessions, and than the handshakes that a server which stands alone keeps. */
+    private static final int HANGING = 1_100;
 
     @TempDir
     private Path directory;
@@ -45,5 +60,47 @@ class ClusterSharesTest {
             }
             CloseHelper.closeAll(clients);
         }
+    }
+
+    @Test
+    void shouldLetOperatorsInWhileConnectsHang() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.generate(new SecureRandom()));
+                DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            // given: nobody is forgotten for a long time
+            final ClusterMemberContext ctx = cluster.context(0);
+            ctx.sessions().maxSessions(MAX_SESSIONS).handshakeTimeoutNs(TimeUnit.HOURS.toNanos(1));
+            final ClusterMember member = cluster.start(0, ctx);
+            cluster.awaitLeader();
+            final UnsafeBuffer connect = connectAnsweredAt(deaf);
+
+            // when
+            try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(member.aeronDirectoryName()));
+                    Publication ingress = aeron.addPublication(
+                            "aeron:udp?endpoint=" + ctx.members().member(0).ingress(),
+                            AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT)) {
+                for (int i = 0; i < HANGING; i++) {
+                    cluster.await(() -> ingress.offer(connect) > 0, "the request was not taken");
+                }
+
+                // then
+                cluster.client().open(TestCluster.CLUSTER).close();
+            }
+        }
+    }
+
+    private static UnsafeBuffer connectAnsweredAt(final DatagramSocket socket) {
+        final byte[] credentials = new FrameBuilder()
+                .as(TestCluster.CLUSTER, Role.CHUNK, 7)
+                .connect(Protocol.VERSION, 0, "")
+                .byteArray();
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final SessionConnectRequestEncoder request = new SessionConnectRequestEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .responseStreamId(1)
+                .version(AeronCluster.Configuration.PROTOCOL_SEMANTIC_VERSION)
+                .responseChannel("aeron:udp?endpoint=localhost:" + socket.getLocalPort())
+                .putEncodedCredentials(credentials, 0, credentials.length)
+                .clientInfo("");
+        return new UnsafeBuffer(buffer, 0, request.limit());
     }
 }

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.session;
 
+import java.util.LinkedHashMap;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
@@ -11,7 +12,6 @@ import io.stowage.server.session.SessionContext;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -25,8 +25,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * elsewhere: where a client is, cannot be seen here.
  */
 public final class ClusterAuthenticator implements Authenticator {
-    /** Handshakes besides those of sessions, of which Aeron Cluster lets so many begin as may be open: of who wants to copy the log. */
-    private static final int HANDSHAKES_OF_OTHERS = 1_024;
+    /**
+     * Handshakes that may be under way beside all sessions. Aeron Cluster counts them with the sessions before it shows their credentials,
+     * and has none give way, so a tight limit lets connects that hang shut everybody out. It would save nothing either: a connect beyond
+     * the limit holds a response channel as long as one within it. Sessions are limited by the service, by their roles.
+     */
+    public static final int SPARE_HANDSHAKES = 1 << 16;
 
     /** Each costs the check of a proof, or of some. */
     private static final int MOST_ANSWERS = 4;
@@ -39,7 +43,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final BooleanSupplier isStarted;
     private final long timeoutMs;
     private final int maxHandshakes;
-    private final Long2ObjectHashMap<Handshake> handshakes = new Long2ObjectHashMap<>();
+    private final LinkedHashMap<Long, Handshake> handshakes = new LinkedHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
 
@@ -70,7 +74,7 @@ public final class ClusterAuthenticator implements Authenticator {
         this.settings = settings;
         this.admission = new Admission(clusterId, settings);
         this.isLocal = isLocal;
-        this.maxHandshakes = settings.maxSessions() + HANDSHAKES_OF_OTHERS;
+        this.maxHandshakes = settings.maxSessions() + SPARE_HANDSHAKES;
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(settings.handshakeTimeoutNs());
     }
 
@@ -81,9 +85,9 @@ public final class ClusterAuthenticator implements Authenticator {
 
     @Override
     public void onConnectRequest(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
-        if (handshakes.size() >= maxHandshakes) {
-            // Nobody is told of a client that gave up: its handshake is found here by its age.
-            handshakes.values().removeIf(handshake -> nowMs - handshake.deadlineMs > 0);
+        // Nobody is told of a client that gave up: its handshake is found here by its age, the oldest first.
+        while (!handshakes.isEmpty() && nowMs - handshakes.firstEntry().getValue().deadlineMs > 0) {
+            handshakes.pollFirstEntry();
         }
         handshakes.remove(sessionId);
         if (handshakes.size() < maxHandshakes

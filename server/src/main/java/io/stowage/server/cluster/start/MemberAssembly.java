@@ -337,7 +337,7 @@ public final class MemberAssembly implements AutoCloseable {
                 .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
                 .maxConcurrentSessions(SessionShares.atMost(ctx.sessions().maxSessions())
                         + ctx.members().size()
-                        + 1)
+                        + ClusterAuthenticator.SPARE_HANDSHAKES)
                 .sessionTimeoutNs(ctx.sessions().sessionTimeoutNs())
                 .leaderHeartbeatTimeoutNs(ctx.elections().electionTimeoutNs())
                 .leaderHeartbeatIntervalNs(ctx.elections().heartbeatIntervalNs())
