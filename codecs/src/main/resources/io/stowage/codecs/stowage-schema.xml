@@ -99,6 +99,8 @@
       <validValue name="DISK_GONE" description="The daemon of a chunk does not find its disk">0</validValue>
       <validValue name="REGISTRATION_REFUSED" description="A disk carries the id of a chunk that is alive elsewhere">1</validValue>
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
+      <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
+      <validValue name="NO_SECRETS" description="The host has no secrets, and its machine several users. Found: how many">9</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -1235,7 +1237,7 @@
 
   <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. No part of the state: a server that has just started knows them once they are told again">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="The newest 128 at most">
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="The newest 128 at most, and then those of the host that answers">
       <field name="expected" id="3" type="int64" description="Figure of the reason"/>
       <field name="found" id="4" type="int64" description="Figure of the reason"/>
       <field name="ip" id="5" type="IpAddress" description="Where a refused registration came from"/>

@@ -16,12 +16,14 @@ import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.engine.table.RowTable;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -155,6 +157,11 @@ public final class Engine implements AutoCloseable {
      */
     public void levelHeldBy(final long members) {
         queries.levelHeldBy(members);
+    }
+
+    /** Names who adds the host's own troubles to an empty list, each time that troubles are asked for: no part of the state. */
+    public void troublesOfHost(final Consumer<Troubles> host) {
+        queries.troublesOfHost(host);
     }
 
     /** Whether a message asks and changes nothing: true for queries, which are not logged. */

@@ -26,6 +26,7 @@ public final class Host {
     private final ResourceStack opened = new ResourceStack();
     private final HostStatus status = new HostStatus();
     private final ErrorRelay errors;
+    private final DoorWatch doors;
     private @Nullable AdminServer admin;
     private volatile @Nullable ServerSummary summary;
     private volatile boolean isClosing;
@@ -33,6 +34,7 @@ public final class Host {
     private Host(final HostContext<?> ctx) {
         this.ctx = ctx;
         this.errors = new ErrorRelay(ctx.errorHandler());
+        this.doors = new DoorWatch(ctx.sessions(), errors);
     }
 
     /** Has an assembly built on a new host; where that fails, closes what it has opened so far. */
@@ -59,6 +61,7 @@ public final class Host {
     /** Opens the error log, which sets that of the run before aside, and the admin port, which tells from now on what the start waits for. */
     public void openMonitoring() {
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
+        keep(doors.start());
         admin = AdminServer.open(ctx.admin(), status);
         if (admin != null) {
             keep(admin);
@@ -69,7 +72,7 @@ public final class Host {
     public void watchSecrets() {
         final Path file = ctx.sessions().secretsFile();
         if (file != null) {
-            keep(SecretsWatch.start(file, ctx.sessions()::renewSecrets));
+            keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets));
         }
     }
 
@@ -96,6 +99,11 @@ public final class Host {
     /** What the admin port tells. */
     public HostStatus status() {
         return status;
+    }
+
+    /** What is wrong at its doors. */
+    public DoorWatch doors() {
+        return doors;
     }
 
     /** Takes what does not stop the host. */

@@ -93,17 +93,18 @@ final class ServerAssembly implements AutoCloseable {
         final long high = state.clusterId().getMostSignificantBits();
         final long low = state.clusterId().getLeastSignificantBits();
         final Engine engine = state.engine();
+        engine.troublesOfHost(host.doors()::tell);
+        final DatagramLink datagrams =
+                udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS ? null : new DatagramLink();
         final SessionSupervisor supervisor = new SessionSupervisor(
                 aeron,
                 ctx.sessions(),
                 table,
                 new SessionEvents(high, low, ctx.maxCommandBytes(), engine::position),
-                new SessionRecorder(state.entries(), counters),
+                new SessionRecorder(state.entries(), counters, ctx.sessions().refusals(), datagrams),
                 errors);
         final SessionAdapter sessions = new SessionAdapter(high, low, ctx.sessions(), table, supervisor);
         final Authorisation authorisation = new Authorisation(ctx.sessions().operatorMayActForOthers());
-        final DatagramLink datagrams =
-                udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS ? null : new DatagramLink();
         final ReplyPublisher replies = new ReplyPublisher(table, supervisor, datagrams);
         final QuietRequests quiet =
                 new QuietRequests(engine, replies, ctx.limits().chunks());
@@ -137,6 +138,7 @@ final class ServerAssembly implements AutoCloseable {
                 : openDoor(ctx, udp, high, low, datagrams, table, counters, errors);
         if (datagramDoor != null) {
             host.keep(datagramDoor);
+            status.overflowCount(datagramDoor::overflowCount);
         }
         logStart(udp);
         // Closed after the schedule, whose snapshot may be of the same position as the last, and so the same file.
@@ -247,7 +249,7 @@ final class ServerAssembly implements AutoCloseable {
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
                     "no secrets are configured: whoever can use this machine is accepted in any role, and nobody else{};"
-                            + " run 'stowage init' and name its secrets file",
+                            + " run 'stowage init --add-secrets'",
                     udp == null
                                     || udp.host()
                                             .equals(UdpEndpoint.parse(

@@ -33,8 +33,13 @@ public enum ServerCounter {
             "stowage_frames_dropped",
             "frames dropped because nobody could be answered"),
 
-    /** Sessions that are open now. */
-    SESSIONS_OPEN(1006, "sessions open", Metric.Type.GAUGE, "stowage_sessions", "sessions that are open now"),
+    /** Sessions that are open now, those of chunks in datagrams too. */
+    SESSIONS_OPEN(
+            1006,
+            "sessions open",
+            Metric.Type.GAUGE,
+            "stowage_sessions",
+            "sessions that are open now, those of chunks in datagrams too"),
 
     /** Handshakes that were refused. */
     SESSIONS_REFUSED(
@@ -42,7 +47,15 @@ public enum ServerCounter {
             "sessions refused",
             Metric.Type.COUNTER,
             "stowage_handshakes_refused",
-            "handshakes that were refused"),
+            "handshakes that were refused, at any door"),
+
+    /** Of these, for a secret that is wrong or missing. */
+    SECRETS_REFUSED(
+            1024,
+            "secrets refused",
+            Metric.Type.COUNTER,
+            "stowage_secrets_refused",
+            "of these, for a secret that is wrong or missing: `stowage health` tells whose"),
 
     /** Sessions that were closed because their client took its replies too slowly. */
     SESSIONS_CLOSED_SLOW(

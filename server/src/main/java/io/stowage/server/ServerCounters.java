@@ -1,6 +1,7 @@
 package io.stowage.server;
 
 import io.aeron.Aeron;
+import io.stowage.server.session.Refusals;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -24,6 +25,12 @@ public final class ServerCounters {
     /** Counts one more. */
     public void increment(final ServerCounter counter) {
         set(counter, get(counter) + 1);
+    }
+
+    /** Sets those of refused handshakes. */
+    public void set(final Refusals refusals) {
+        set(ServerCounter.SESSIONS_REFUSED, refusals.count());
+        set(ServerCounter.SECRETS_REFUSED, refusals.secretCount());
     }
 
     /** Reads a counter. */

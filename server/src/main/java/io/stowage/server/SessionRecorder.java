@@ -1,7 +1,9 @@
 package io.stowage.server;
 
+import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.session.EndReason;
 import io.stowage.server.session.Refusal;
+import io.stowage.server.session.Refusals;
 import io.stowage.server.session.Session;
 import io.stowage.server.session.SessionListener;
 import org.jspecify.annotations.Nullable;
@@ -16,25 +18,33 @@ final class SessionRecorder implements SessionListener {
 
     private final HostEntries hostEntries;
     private final ServerCounters counters;
+    private final Refusals refusals;
+    private final @Nullable DatagramLink datagrams;
     private final int[] endedCounts = new int[REASONS.length];
     private final @Nullable Session[] lastEnded = new Session[endedCounts.length];
     private int openCount;
 
-    SessionRecorder(final HostEntries hostEntries, final ServerCounters counters) {
+    SessionRecorder(
+            final HostEntries hostEntries,
+            final ServerCounters counters,
+            final Refusals refusals,
+            final @Nullable DatagramLink datagrams) {
         this.hostEntries = hostEntries;
         this.counters = counters;
+        this.refusals = refusals;
+        this.datagrams = datagrams;
     }
 
     @Override
     public void onOpened(final Session session) {
-        counters.set(ServerCounter.SESSIONS_OPEN, ++openCount);
+        openCount++;
+        publish();
         LOGGER.debug("{} is open", session);
     }
 
     @Override
     public void onRefused(final Session session, final Refusal why) {
-        counters.increment(ServerCounter.SESSIONS_REFUSED);
-        LOGGER.warn("refused {}: {} / {}: {}", session, why.result(), why.reason(), why.detail());
+        publish();
     }
 
     @Override
@@ -43,7 +53,8 @@ final class SessionRecorder implements SessionListener {
             return;
         }
         hostEntries.sessionClosed(session.id());
-        counters.set(ServerCounter.SESSIONS_OPEN, --openCount);
+        openCount--;
+        publish();
         if (why == EndReason.TOO_SLOW) {
             counters.increment(ServerCounter.SESSIONS_CLOSED_SLOW);
         }
@@ -59,6 +70,7 @@ final class SessionRecorder implements SessionListener {
     /** A line a cause: a process that dies takes hundreds of sessions with it. */
     @Override
     public void onTick() {
+        publish();
         for (final EndReason why : REASONS) {
             final int count = endedCounts[why.ordinal()];
             if (count > 0) {
@@ -71,5 +83,11 @@ final class SessionRecorder implements SessionListener {
                 lastEnded[why.ordinal()] = null;
             }
         }
+    }
+
+    /** With what the door for datagrams has opened and refused, on a thread of its own. */
+    private void publish() {
+        counters.set(ServerCounter.SESSIONS_OPEN, openCount + (datagrams == null ? 0 : datagrams.sessionCount()));
+        counters.set(refusals);
     }
 }

@@ -54,6 +54,9 @@ class DatagramTest {
             chunks.awaitAcks();
             assertThat(chunks.ids()).doesNotHaveDuplicates().doesNotContain(0);
             assertThat(healthy(server)).isEqualTo(CHUNKS);
+            try (RawClient reader = RawClient.ipc(server)) {
+                chunks.await(() -> reader.counter(ServerCounter.SESSIONS_OPEN) == CHUNKS);
+            }
         }
 
         // when: the server is another one
@@ -75,6 +78,13 @@ class DatagramTest {
             chunks.await(() -> stranger.state() == ChunkState.STOPPED);
 
             assertThat(healthy(server)).isZero();
+            try (RawClient reader = RawClient.ipc(server)) {
+                chunks.await(() -> reader.counter(ServerCounter.SECRETS_REFUSED) > 0);
+            }
+            assertThat(server.context().sessions().refusals().lockouts())
+                    .singleElement()
+                    .matches(lockout ->
+                            lockout.role() == Role.CHUNK && !lockout.address().isEmpty());
         }
     }
 

@@ -456,9 +456,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Disks that are gone, and registrations and reports that are refused.
+     * Disks that are gone; registrations, reports and secrets that are refused; a server that lacks secrets.
      *
-     * @return the newest 128 at most; none from a server before version 0.3.
+     * @return the newest 128 at most, and those of the host that answers; none from a server before version 0.3.
      */
     public List<TroubleRow> troubles() {
         final DirectBuffer reply = send(begin(new TroublesQueryEncoder()));

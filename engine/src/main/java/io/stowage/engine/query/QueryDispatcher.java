@@ -11,6 +11,8 @@ import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
+import java.util.function.Consumer;
 
 /** From a query to what answers it. */
 public final class QueryDispatcher {
@@ -45,6 +47,11 @@ public final class QueryDispatcher {
      */
     public void levelHeldBy(final long members) {
         clusterQueries.levelHeldBy(members);
+    }
+
+    /** Who adds the host's own troubles, each time that they are asked for. */
+    public void troublesOfHost(final Consumer<Troubles> host) {
+        troubleQueries.troublesOfHost(host);
     }
 
     /** Answers a query. */

@@ -13,6 +13,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
+import java.util.function.Consumer;
 
 /** The troubles that still last. */
 final class TroubleQueries {
@@ -25,6 +26,8 @@ final class TroubleQueries {
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
+    private final Troubles ofHost = new Troubles();
+    private Consumer<Troubles> host = none -> {};
 
     TroubleQueries(final Tables tables, final Replies replies) {
         troubles = tables.troubles;
@@ -34,8 +37,14 @@ final class TroubleQueries {
         this.replies = replies;
     }
 
+    void troublesOfHost(final Consumer<Troubles> value) {
+        host = value;
+    }
+
     void troubles(final CommandContext query) {
-        int count = 0;
+        ofHost.clear();
+        host.accept(ofHost);
+        int count = ofHost.count();
         for (int i = 0; i < troubles.count(); i++) {
             count += lasts(troubles.get(i), query.timestampMs()) ? 1 : 0;
         }
@@ -45,20 +54,27 @@ final class TroubleQueries {
         for (int i = 0; i < troubles.count(); i++) {
             final Trouble trouble = troubles.get(i);
             if (lasts(trouble, query.timestampMs())) {
-                rows.next()
-                        .expected(trouble.expected)
-                        .found(trouble.found)
-                        .subject(Integer.toUnsignedLong(trouble.subject))
-                        .port(trouble.port)
-                        .reason(trouble.reason)
-                        .kind(trouble.kind)
-                        .putText(trouble.text, 0)
-                        .ip()
-                        .high(trouble.ipHigh)
-                        .low(trouble.ipLow);
+                put(trouble, rows);
             }
         }
+        for (int i = 0; i < ofHost.count(); i++) {
+            put(ofHost.get(i), rows);
+        }
         replies.send(query, reply.encodedLength());
+    }
+
+    private static void put(final Trouble trouble, final TroublesReplyEncoder.RowsEncoder rows) {
+        rows.next()
+                .expected(trouble.expected)
+                .found(trouble.found)
+                .subject(Integer.toUnsignedLong(trouble.subject))
+                .port(trouble.port)
+                .reason(trouble.reason)
+                .kind(trouble.kind)
+                .putText(trouble.text, 0)
+                .ip()
+                .high(trouble.ipHigh)
+                .low(trouble.ipLow);
     }
 
     private boolean lasts(final Trouble trouble, final long nowMs) {

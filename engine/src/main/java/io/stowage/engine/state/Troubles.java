@@ -40,6 +40,20 @@ public final class Troubles {
     public Trouble note(final TroubleKind kind, final int subject, final long nowMs) {
         final int known = indexOf(kind, subject);
         final Trouble trouble = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
+        return reset(trouble, kind, subject, nowMs);
+    }
+
+    /** Notes a trouble beside all others, also of its kind and subject; the caller fills in the rest. */
+    public Trouble add(final TroubleKind kind, final int subject) {
+        return reset(all[count < CAPACITY ? count++ : oldest()], kind, subject, 0);
+    }
+
+    /** Forgets all. */
+    public void clear() {
+        count = 0;
+    }
+
+    private static Trouble reset(final Trouble trouble, final TroubleKind kind, final int subject, final long nowMs) {
         Arrays.fill(trouble.text, (byte) 0);
         trouble.kind = kind;
         trouble.subject = subject;

@@ -53,7 +53,7 @@ final class ClusterPage {
     /** What {@code stowage health} finds, but for members that are silent: the state does not know who runs. */
     void addFindings() {
         final List<Finding> found =
-                Diagnosis.of(Observation.of(state, List.of())).findings();
+                Diagnosis.inFull(Observation.of(state, List.of())).findings();
         for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.MEMBER_SILENT))) {
             for (final Level level : code.levels()) {
                 final boolean isFound = found.stream().anyMatch(each -> each.code() == code && each.level() == level);

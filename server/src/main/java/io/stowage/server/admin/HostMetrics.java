@@ -41,6 +41,7 @@ final class HostMetrics {
             page.add(Metrics.INFO, 1, version, Objects.toString(status.cluster(), ""));
             page.add(Metrics.READY, status.obstacle().isEmpty() ? 1 : 0);
             page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
+            page.add(Metrics.OVERFLOWS, (double) status.overflowCount());
             if (counters != null) {
                 addCounters(page, counters);
             }

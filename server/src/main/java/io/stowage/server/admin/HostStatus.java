@@ -3,6 +3,7 @@ package io.stowage.server.admin;
 import io.stowage.server.ServerCounters;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ public final class HostStatus {
     private volatile Supplier<String> obstacle = () -> "the start";
     private volatile Supplier<@Nullable Throwable> failure = () -> null;
     private volatile BooleanSupplier isLeading = () -> false;
+    private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
 
@@ -49,6 +51,15 @@ public final class HostStatus {
     /** The counters, new ones whenever a member joins its cluster again. */
     public void counters(final ServerCounters value) {
         counters = value;
+    }
+
+    /** How many datagrams of chunks the kernel has dropped; asked when the metrics are read. */
+    public void overflowCount(final LongSupplier value) {
+        overflowCount = value;
+    }
+
+    long overflowCount() {
+        return overflowCount.getAsLong();
     }
 
     /** The cluster that is served. */

@@ -21,6 +21,11 @@ public final class Metrics {
             "stowage_leader",
             "1 where the host answers clients: a leader, or a server that stands alone");
 
+    static final Metric OVERFLOWS = host(
+            Metric.Type.COUNTER,
+            "stowage_datagrams_overflowed",
+            "datagrams of chunks that Linux dropped because the socket's buffer was full: raise `net.core.rmem_max`");
+
     /** Latency. */
     public static final Metric BATCH_TIME = host(
             Metric.Type.HISTOGRAM,

@@ -32,6 +32,11 @@ public enum Key {
             text(""),
             "File with the secrets of the roles, readable by its owner only; relative to the data directory. Empty: 'secrets' there,"
                     + " if it exists. Without secrets only clients on this machine are accepted."),
+    SERVER_ACCOUNTS_FILE(
+            "server.accounts-file",
+            text("/etc/passwd"),
+            "List of this machine's accounts. Where a server has no secrets and several people can log in, 'stowage health' warns."
+                    + " Empty: it does not."),
     SERVER_ENDPOINT(
             "server.endpoint",
             text("localhost:" + Protocol.DEFAULT_PORT),

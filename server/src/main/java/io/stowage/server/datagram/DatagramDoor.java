@@ -101,6 +101,11 @@ public final class DatagramDoor implements AutoCloseable {
         return channel.socket().getLocalPort();
     }
 
+    /** Datagrams that the kernel has dropped because the socket's buffer was full. Reads a file: not for a thread that serves. */
+    public long overflowCount() {
+        return channel.socket().getLocalSocketAddress() instanceof InetSocketAddress own ? KernelDrops.of(own) : 0;
+    }
+
     private void run() {
         while (!isClosed) {
             try {
@@ -110,6 +115,7 @@ public final class DatagramDoor implements AutoCloseable {
                     nextSweepNs = nowNs + SWEEP_INTERVAL_NS;
                     sessions.sweep(nowNs);
                 }
+                link.sessionCount(sessions.size());
                 if (work == 0) {
                     selector.select(nowNs - lastTakenNs < BUSY_NS ? BUSY_PAUSE_MS : IDLE_PAUSE_MS);
                     selector.selectedKeys().clear();

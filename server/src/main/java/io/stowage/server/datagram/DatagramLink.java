@@ -32,6 +32,7 @@ public final class DatagramLink {
     private final OneToOneRingBuffer answers;
 
     private final AtomicLong droppedCount = new AtomicLong();
+    private volatile int sessionCount;
 
     /** Empty rings. */
     public DatagramLink() {
@@ -47,6 +48,16 @@ public final class DatagramLink {
     private static OneToOneRingBuffer ring(final int capacity) {
         return new OneToOneRingBuffer(
                 new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
+    }
+
+    /** Sessions that are open behind the door. */
+    public int sessionCount() {
+        return sessionCount;
+    }
+
+    /** By the socket's thread. */
+    void sessionCount(final int value) {
+        sessionCount = value;
     }
 
     /** By either thread: a datagram that nobody takes. */

@@ -208,6 +208,7 @@ final class DatagramSessions implements MessageHandler {
             final ClientClaim claim,
             final long sessionId,
             final @Nullable Refusal refusal) {
+        settings.refusals().note(claim, to.getAddress().getHostAddress(), refusal);
         final DirectBuffer told = event.verdict(claim.correlationId(), sessionId, host.position(), refusal);
         send(to, told, event.length());
     }

@@ -47,6 +47,7 @@ public record Diagnosis(List<Finding> findings) {
                     List.of()));
         }
         addTroubles(findings, seen);
+        DoorFindings.addLockouts(findings, seen.troubles());
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
@@ -56,6 +57,13 @@ public record Diagnosis(List<Finding> findings) {
             addRoom(findings, seen);
         }
         findings.sort(Comparator.comparing(Finding::level).reversed());
+        return new Diagnosis(List.copyOf(findings));
+    }
+
+    /** With what is wrong with the server's machine, which an overview of the cluster leaves out. */
+    public static Diagnosis inFull(final Observation seen) {
+        final List<Finding> findings = new ArrayList<>(of(seen).findings());
+        DoorFindings.addMissingSecrets(findings, seen.troubles());
         return new Diagnosis(List.copyOf(findings));
     }
 

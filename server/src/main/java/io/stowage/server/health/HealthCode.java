@@ -18,6 +18,18 @@ public enum HealthCode {
             "The time of the cluster and that of this machine are more than 10 s apart.",
             "see that NTP runs on this machine and on the servers",
             Level.WARN),
+    /** Clients that are locked out. */
+    SECRET_REFUSED(
+            "Clients were refused for their secrets in the last hour, and have not got in since. Told by the server that leads, since its start; names and addresses are what the clients claim.",
+            "give each the secrets file of its kind, and start it again; one that you do not know is a stranger, for the firewall",
+            Level.WARN),
+
+    /** Open to other users. */
+    NO_SECRETS(
+            "The server has no secrets, and several people have an account on its machine (`server.accounts-file`): each of them may act in any role. Not shown by `status` and `top`.",
+            "run 'stowage init --add-secrets' as the server's user, with its --dir; programs of your own then need their secrets file",
+            Level.WARN),
+
     /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
     /** An extent manager runs, and what it says is not taken. */

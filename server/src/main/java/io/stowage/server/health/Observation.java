@@ -9,6 +9,7 @@ import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.TroubleKind;
 import java.util.List;
 
 /**
@@ -44,7 +45,7 @@ public record Observation(
         // Most clusters are well most of the time, and thousands of rows cost time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> troubles = state.troubles();
-        final boolean isWell = troubles.isEmpty()
+        final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0);
@@ -60,6 +61,10 @@ public record Observation(
                 state.steering(),
                 state.recovery(),
                 isWell ? Fleet.NONE : Fleet.of(state));
+    }
+
+    private static boolean needsNoNames(final TroubleRow trouble) {
+        return trouble.kind() == TroubleKind.SECRET_REFUSED || trouble.kind() == TroubleKind.NO_SECRETS;
     }
 
     /** With all chunks and nodes, whether they are well or not. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * by {@link SessionShares} without words too. The address of a datagram may be forged, so its sender is told nothing of the cluster before
  * the proof.
  *
- * <p>Keeps nothing of a client, and may be asked by any thread.
+ * <p>Keeps nothing of a client (doors note their verdicts in {@link Refusals}), and may be asked by any thread.
  */
 public final class Admission {
     /** The sessions that are open behind a door. */
@@ -42,6 +42,8 @@ public final class Admission {
 
     private static final Refusal NOT_LEADING = new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "");
     private static final Refusal NO_CHUNK = new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "");
+    private static final Refusal NO_ROLE =
+            new Refusal(ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use one of the schema");
     private static final Refusal CREDENTIALS_NEEDED = new Refusal(
             ResultCode.NOT_AUTHORISED,
             Reason.CREDENTIALS_NEEDED,
@@ -90,6 +92,14 @@ public final class Admission {
             return Step.ACCEPT;
         }
         return hasSecret(claim) ? Step.CHALLENGE : Step.REJECT;
+    }
+
+    /** Why a member has rejected credentials or their proof. For its own records: Aeron Cluster tells the client nothing. */
+    public Refusal whyRejected(final ClientClaim claim) {
+        if (!isRole(claim.role())) {
+            return NO_ROLE;
+        }
+        return hasSecret(claim) ? wrongProof(claim) : CREDENTIALS_NEEDED.withoutWords();
     }
 
     /** The answer to a member's challenge: whether it is right. */
@@ -184,8 +194,7 @@ public final class Admission {
 
     private static @Nullable Refusal role(final ClientClaim claim) {
         if (!isRole(claim.role())) {
-            return new Refusal(
-                    ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use one of the schema");
+            return NO_ROLE;
         }
         if (claim.role() == Role.EXTENT_MANAGER && claim.sender() == 0) {
             return new Refusal(
@@ -196,9 +205,10 @@ public final class Admission {
 
     private @Nullable Refusal proof(
             final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
-        if (needsNoProof(isLocal) || answer.isMadeWith(settings.secrets(), claim, nonce)) {
-            return null;
-        }
+        return needsNoProof(isLocal) || answer.isMadeWith(settings.secrets(), claim, nonce) ? null : wrongProof(claim);
+    }
+
+    private static Refusal wrongProof(final ClientClaim claim) {
         return new Refusal(
                 ResultCode.NOT_AUTHORISED,
                 Reason.CREDENTIALS_WRONG,

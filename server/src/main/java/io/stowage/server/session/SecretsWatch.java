@@ -42,21 +42,22 @@ public final class SecretsWatch implements AutoCloseable {
         }
     }
 
-    private SecretsWatch(final Path file, final Consumer<Secrets> taker) {
+    private SecretsWatch(final Path file, final boolean isRead, final Consumer<Secrets> taker) {
         this.file = file;
         this.taker = taker;
-        this.read = Version.of(file);
+        this.read = isRead ? Version.of(file) : null;
         this.seen = read;
     }
 
     /**
-     * Begins to watch a file that was just read.
+     * Begins to watch a file.
      *
+     * @param isRead whether it was just read; else it is read as soon as it is there.
      * @param taker gets them, on the thread of the watch, each time that they have changed.
      * @return to be closed.
      */
-    public static SecretsWatch start(final Path file, final Consumer<Secrets> taker) {
-        final SecretsWatch watch = new SecretsWatch(file, taker);
+    public static SecretsWatch start(final Path file, final boolean isRead, final Consumer<Secrets> taker) {
+        final SecretsWatch watch = new SecretsWatch(file, isRead, taker);
         watch.task.start();
         return watch;
     }

@@ -5,14 +5,17 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** What sessions need of a host's settings: the keys {@code session.*}, which {@link Key} explains, and the secrets. */
 public final class SessionContext {
     private final HostConfig config;
     private final SecureRandom random = new SecureRandom();
+    private final Refusals refusals = new Refusals(SystemNanoClock.INSTANCE);
     private volatile Secrets secrets = Secrets.NONE;
     private @Nullable Path secretsFile;
+    private @Nullable Path accountsFile;
 
     /** With the defaults. */
     public SessionContext() {
@@ -95,6 +98,30 @@ public final class SessionContext {
         return this;
     }
 
+    /** Begins without secrets, and takes those of this file once it is there. */
+    public SessionContext awaitSecretsFile(final Path value) {
+        secrets(Secrets.NONE);
+        secretsFile = value;
+        return this;
+    }
+
+    /** Names the list of this machine's accounts, like {@code /etc/passwd}: a host without secrets warns where several people have one. */
+    public SessionContext accountsFile(final Path value) {
+        config.requireNotConcluded();
+        accountsFile = value;
+        return this;
+    }
+
+    /** {@return the list of this machine's accounts; null: none is read} */
+    public @Nullable Path accountsFile() {
+        return accountsFile;
+    }
+
+    /** {@return where all doors of the host note whom they refuse} */
+    public Refusals refusals() {
+        return refusals;
+    }
+
     /** {@return where the secrets come from; null where they were told} */
     public @Nullable Path secretsFile() {
         return secretsFile;
@@ -103,11 +130,11 @@ public final class SessionContext {
     /**
      * Takes other secrets while the server runs: they decide on the next handshakes. Sessions that are open stay open. Any thread.
      *
-     * @param value secrets; not {@link Secrets#NONE}, and only where there were secrets at the start.
+     * @param value secrets; not {@link Secrets#NONE}.
      */
     public void renewSecrets(final Secrets value) {
-        if (value.isEmpty() || secrets.isEmpty()) {
-            throw new ServerException("a server begins and ends to ask for secrets when it starts");
+        if (value.isEmpty()) {
+            throw new ServerException("a server that asks for secrets does so until it stops");
         }
         secrets = value;
     }

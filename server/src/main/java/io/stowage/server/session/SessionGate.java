@@ -48,6 +48,7 @@ final class SessionGate {
         final Refusal refusal = admission.onRequest(attempt.claim(), attempt.isLocal(), table);
         final Session session = new Session(table.nextId(), origin, attempt, memory);
         if (refusal != null) {
+            settings.refusals().note(attempt.claim(), attempt.source(), refusal);
             session.refuse(refusal);
         }
         final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
@@ -64,6 +65,7 @@ final class SessionGate {
         }
         final ConnectAttempt attempt = session.attempt();
         final Refusal refusal = admission.onProof(attempt.claim(), attempt.isLocal(), session.nonce(), answer, table);
+        settings.refusals().note(attempt.claim(), attempt.source(), refusal);
         if (refusal == null) {
             session.heard(nowNs);
             supervisor.open(session);

@@ -194,6 +194,40 @@ class ClusterMemberTest {
     }
 
     @Test
+    void shouldHoldASessionToItsRoleItsNameAndItsQueue() {
+        try (TestCluster cluster = new TestCluster(directory, 1, secrets)) {
+            final ClusterMemberContext ctx = cluster.context(0);
+            ctx.sessions().responseTermBufferLength(64 << 10).replyQueueBytes(64 << 10);
+            cluster.start(0, ctx);
+            try (RawClusterClient chunk = cluster.client(Role.CHUNK).open(TestCluster.CLUSTER, Role.CHUNK, 3);
+                    RawClusterClient em =
+                            cluster.client(Role.EXTENT_MANAGER).open(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 7)) {
+                chunk.send(chunk.frames.statusQuery());
+                assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.NONE);
+                chunk.send(chunk.frames.keepAlive(4));
+                assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.SENDER_MISMATCH);
+                em.send(em.frames.registerNode("10.0.0.1", "n1"));
+                assertRefused(em, ResultCode.NOT_AUTHORISED, Reason.NONE);
+                assertThat(em.stateHash()).isNotZero();
+
+                // when: it asks without listening
+                final UnsafeBuffer query = em.frames.statusQuery();
+                int asked = 0;
+                while (asked < 5_000
+                        && !em.isClosed()
+                        && !Thread.currentThread().isInterrupted()) {
+                    asked += em.offer(query) ? 1 : 0;
+                }
+
+                // then: the answer to the chunk comes behind all of those
+                chunk.send(chunk.frames.statusQuery());
+                assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.NONE);
+                em.awaitUntil(em::isClosed, "who does not listen keeps its session");
+            }
+        }
+    }
+
+    @Test
     void shouldTolerateTheSessionMessagesOfAStandaloneServer() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {

@@ -1,8 +1,12 @@
 package io.stowage.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.CncFileDescriptor;
+import io.aeron.security.AuthenticationException;
+import io.stowage.codecs.Role;
+import io.stowage.server.DatagramChunks;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.session.Secrets;
 import java.net.URI;
@@ -11,6 +15,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +54,42 @@ class MemberMetricsTest {
             cluster.await(
                     () -> !get(member, "/metrics").contains("\nstowage_errors_total 0.0\n"),
                     "the error is not counted");
+        }
+    }
+
+    @Test
+    void shouldTellWhoIsInAndWhoIsLockedOut() {
+        final Secrets secrets = Secrets.generate(new SecureRandom());
+        final byte[] wrong = new byte[Secrets.GENERATED_LENGTH];
+        try (TestCluster cluster = new TestCluster(directory, 1, secrets);
+                DatagramChunks chunks = new DatagramChunks()) {
+            final ClusterMember member =
+                    cluster.start(0, cluster.context(0).admin(new AdminSettings("127.0.0.1", 0, "1.2.3")));
+            cluster.awaitLeader();
+
+            // when: more chunks get in than the member has sessions of its own; an extent manager does not
+            for (int i = 0; i < 10; i++) {
+                chunks.add(cluster.datagramChannel(), Objects.requireNonNull(secrets.of(Role.CHUNK)));
+            }
+            chunks.awaitAcks();
+            try (RawClusterClient client = cluster.client(wrong)) {
+                assertThatThrownBy(() -> client.connect(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 7))
+                        .isInstanceOf(AuthenticationException.class);
+            }
+
+            // then
+            chunks.await(() -> get(member, "/metrics").contains("\nstowage_secrets_refused_total 1.0\n"));
+            assertThat(get(member, "/metrics"))
+                    .containsPattern("\nstowage_sessions 1\\d\\.0\n")
+                    .contains("\nstowage_datagrams_overflowed_total ")
+                    .contains("stowage_finding{code=\"SECRET_REFUSED\",level=\"warn\"} 1.0\n");
+
+            // when, then: it has the right secret
+            cluster.client(Role.EXTENT_MANAGER)
+                    .open(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 7)
+                    .close();
+            assertThat(get(member, "/metrics"))
+                    .contains("stowage_finding{code=\"SECRET_REFUSED\",level=\"warn\"} 0.0\n");
         }
     }
 

@@ -120,6 +120,11 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return cluster().clusterSessionId();
     }
 
+    /** Offers once, and does not listen. */
+    boolean offer(final UnsafeBuffer frame) {
+        return cluster().offer(frame, 0, frame.capacity()) > 0;
+    }
+
     boolean isClosed() {
         return cluster().isClosed();
     }

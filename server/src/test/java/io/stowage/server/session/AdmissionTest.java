@@ -94,6 +94,21 @@ class AdmissionTest {
                 .isEqualTo("in");
     }
 
+    @Test
+    void shouldAskThisMachineForAProofOnlyWhereThereAreSecrets() {
+        final ProofFrame answer = answer(OURS, Role.CHUNK, WRONG);
+        assertThat(told(withoutSecrets.onDatagramProof(true, NONCE, answer, true, 0, 1)))
+                .isEqualTo("in");
+        assertThat(told(withSecrets.onDatagramProof(true, NONCE, answer, true, 0, 1)))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG" + NO_WORDS);
+
+        final ClientClaim operator = claim(VERSION, OURS, Role.OPERATOR);
+        assertThat(told(withoutSecrets.onProof(operator, true, NONCE, answer, EMPTY)))
+                .isEqualTo("in");
+        assertThat(withoutSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.ACCEPT);
+        assertThat(withSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.REJECT);
+    }
+
     private String request(final ClientClaim claim, final boolean isLocal, final Open open) {
         return told(withoutSecrets.onRequest(claim, isLocal, open));
     }

@@ -1,8 +1,5 @@
 package io.stowage.server.session;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.KeepAliveDecoder;
@@ -11,6 +8,9 @@ import io.stowage.codecs.MemberStateHashDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.codecs.wire.Messages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.server.IdleStrategyKind;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,9 +26,10 @@ class ReplyChannelTest {
             // given: nobody listens yet
             final ReplyChannel channel = new ReplyChannel(new ReplyMemory(1 << 20));
             channel.open(aeron, "aeron:ipc?term-length=64k", 1);
+            final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
             while (channel.isOpening()) {
                 assertThat(channel.pollOpening(aeron)).isTrue();
-                Thread.yield();
+                idle.idle();
             }
             final UnsafeBuffer frame = new UnsafeBuffer(new byte[channel.maxFrameLength() + 1]);
             assertThat(channel.send(frame, 0, channel.maxFrameLength())).isEqualTo(SendOutcome.QUEUED);

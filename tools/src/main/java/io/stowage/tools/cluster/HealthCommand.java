@@ -68,7 +68,7 @@ public final class HealthCommand extends ClientCommand {
     }
 
     private Page page(final BlockingOperator operator) {
-        final Diagnosis diagnosis = Diagnosis.of(observe(operator));
+        final Diagnosis diagnosis = Diagnosis.inFull(observe(operator));
         level = diagnosis.level();
         final int named = all || amount != null ? Integer.MAX_VALUE : NAMED;
         return new Page() {

@@ -4,6 +4,7 @@ import io.stowage.codecs.Role;
 import io.stowage.server.ServerException;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.server.session.SessionContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,12 @@ final class ClientSecrets {
         this.last = last;
     }
 
-    /** Those of a server of this process, or of a command that soon ends. */
+    /** Those of a server of this process, which may get others while it runs. */
+    static ClientSecrets of(final SessionContext server) {
+        return new ClientSecrets(server.secretsFile(), server.secrets());
+    }
+
+    /** Those of a command that soon ends. */
     static ClientSecrets of(final Secrets secrets) {
         return new ClientSecrets(null, secrets);
     }

@@ -85,8 +85,7 @@ public final class ServerConnection implements AutoCloseable {
         final Path directory = server.context().directory();
         final Target target =
                 new Target(Protocol.IPC_CHANNEL, server.aeronDirectoryName(), "the server of " + directory, directory);
-        return open(
-                target, timeoutNs, ClientSecrets.of(server.context().sessions().secrets()), server.clusterId());
+        return open(target, timeoutNs, ClientSecrets.of(server.context().sessions()), server.clusterId());
     }
 
     /** Reaches a cluster by its members: a media driver of its own; to be closed. */

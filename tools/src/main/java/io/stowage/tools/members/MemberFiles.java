@@ -154,7 +154,7 @@ public final class MemberFiles {
      *
      * @return data directories, in the order of their numbers; empty if there are none.
      */
-    static List<Path> find(final Path path) {
+    public static List<Path> find(final Path path) {
         if (!Files.isDirectory(path)) {
             return List.of();
         }

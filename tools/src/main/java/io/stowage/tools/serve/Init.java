@@ -26,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Prepares a data directory: the cluster's UUID, the secrets of the roles, and a configuration file. Replaces nothing. */
@@ -63,6 +64,12 @@ public final class Init implements Runnable {
                             + " below --dir for each, to be copied to its machine.")
     private @Nullable String members;
 
+    @Option(
+            names = "--add-secrets",
+            description =
+                    "Only write secrets, for a server that has run without any. It takes them within seconds, without a restart.")
+    private boolean addSecrets;
+
     @Option(names = "--json", description = "JSON for programs.")
     private boolean json;
 
@@ -71,6 +78,10 @@ public final class Init implements Runnable {
 
     @Override
     public void run() {
+        if (addSecrets) {
+            addSecrets();
+            return;
+        }
         final Path path = directory.create();
         if (members != null) {
             initMembers(path, MemberEndpoints.parse(members));
@@ -119,7 +130,7 @@ public final class Init implements Runnable {
     }
 
     /** Where a new file goes: a link that leads to none yet says where it shall be, as packages make them into /etc. */
-    private static Path place(final Path file) {
+    static Path place(final Path file) {
         try {
             return Files.isSymbolicLink(file) && !Files.exists(file)
                     ? file.resolveSibling(Files.readSymbolicLink(file))
@@ -127,6 +138,26 @@ public final class Init implements Runnable {
         } catch (final IOException e) {
             throw new ToolException(file + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    private void addSecrets() {
+        if (clusterId != null || members != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--add-secrets is for a server that exists: leave out --cluster and --members");
+        }
+        final Path path = directory.path();
+        final List<Path> written = LateSecrets.write(directory, Stowage.of(spec).overrides());
+        final Terminal terminal = Stowage.of(spec).terminal();
+        if (json) {
+            terminal.line(Json.line(Json.object(
+                    "secrets", written.getFirst(), "directory", path, "clientSecrets", clientSecrets(path))));
+            return;
+        }
+        written.forEach(file -> terminal.line(
+                "secrets        " + file + " (mode 600, for servers; whoever reads it may act as anybody)"));
+        sayWhatClientsNeed(terminal, path);
+        terminal.line(
+                "A server that runs asks for them within seconds; sessions that are open stay open until it stops.");
     }
 
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
@@ -171,7 +202,7 @@ public final class Init implements Runnable {
         return files;
     }
 
-    private static void refuseExisting(final Path file) {
+    static void refuseExisting(final Path file) {
         if (Files.exists(file)) {
             throw new ToolException(file
                     + " exists already and is left as it is; choose another directory with --dir, or move it away");

@@ -133,6 +133,12 @@ public final class ServerSettings {
         final Path file = directory.resolve(configured.isEmpty() ? Init.SECRETS : configured);
         if (!configured.isEmpty() || Files.exists(file)) {
             sessions.secretsFile(file);
+        } else {
+            sessions.awaitSecretsFile(file);
+        }
+        final String accounts = settings.string(Key.SERVER_ACCOUNTS_FILE);
+        if (!accounts.isEmpty()) {
+            sessions.accountsFile(directory.resolve(accounts));
         }
     }
 

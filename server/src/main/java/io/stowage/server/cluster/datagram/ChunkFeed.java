@@ -134,6 +134,11 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return true;
     }
 
+    /** Chunks that are served here now: the sessions at a member that leads no longer only wait for their end. */
+    public int sessionCount() {
+        return isServing ? door.link().sessionCount() : 0;
+    }
+
     /** Datagrams that nobody took, since the start. */
     public long droppedCount() {
         return adapter.droppedCount();

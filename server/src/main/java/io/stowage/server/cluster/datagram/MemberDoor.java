@@ -95,6 +95,11 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         return link;
     }
 
+    /** As {@link DatagramDoor#overflowCount}. */
+    public long overflowCount() {
+        return door == null ? 0 : door.overflowCount();
+    }
+
     /** By the service's thread, with the newest session of Aeron Cluster, of which one is newer than all that another leader knew. */
     void serve(final long newest) {
         if (newestStream != newest || !isServing) {

@@ -7,6 +7,7 @@ import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.session.ClusterReplies;
+import io.stowage.server.session.Refusals;
 
 /** The counters of a member, as a standalone server has them, where they apply. Written by the service's thread. */
 final class MemberCounters {
@@ -43,5 +44,9 @@ final class MemberCounters {
     void publish(final MemberCoordinator coordinator) {
         counters.set(ServerCounter.STATE_HASH_VOTES, coordinator.votes());
         counters.set(ServerCounter.STATE_HASHES_AGREED, coordinator.agreements());
+    }
+
+    void publish(final Refusals refusals) {
+        counters.set(refusals);
     }
 }

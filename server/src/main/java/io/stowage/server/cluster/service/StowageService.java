@@ -579,7 +579,7 @@ public final class StowageService implements ClusteredService {
             final long atTheDoor = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
-                    sessions.size(),
+                    sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
                     queryCount,
                     refusedCount,
                     droppedCount,
@@ -588,6 +588,7 @@ public final class StowageService implements ClusteredService {
                     meter,
                     host.errorHandler().count());
             published.publish(coordinator());
+            published.publish(ctx.sessions().refusals());
         }
     }
 

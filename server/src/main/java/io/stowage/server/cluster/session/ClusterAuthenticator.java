@@ -1,6 +1,5 @@
 package io.stowage.server.cluster.session;
 
-import java.util.LinkedHashMap;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
@@ -9,6 +8,7 @@ import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
+import java.util.LinkedHashMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -34,6 +34,8 @@ public final class ClusterAuthenticator implements Authenticator {
 
     /** Each costs the check of a proof, or of some. */
     private static final int MOST_ANSWERS = 4;
+
+    private static final String NO_ADDRESS = "";
 
     private final UUID clusterId;
     private final long rulesHash;
@@ -105,7 +107,10 @@ public final class ClusterAuthenticator implements Authenticator {
         }
         switch (admission.onCredentials(handshake.claim, isLocal)) {
             case ACCEPT -> authenticate(sessionProxy, handshake);
-            case REJECT -> reject(sessionProxy);
+            case REJECT -> {
+                noteRefusal(handshake.claim);
+                reject(sessionProxy);
+            }
             case CHALLENGE -> {
                 settings.random().nextBytes(handshake.nonce);
                 final UnsafeBuffer challenge = ProofFrame.challenge(
@@ -122,7 +127,21 @@ public final class ClusterAuthenticator implements Authenticator {
         if (handshake != null) {
             handshake.isAnswered = true;
             handshake.isProved = isProof(sessionId, handshake, encodedCredentials);
+            if (!handshake.isProved && isAnswerOf(handshake.claim, encodedCredentials)) {
+                noteRefusal(handshake.claim);
+            }
         }
+    }
+
+    /** Where two share a number, the answer of one meets the challenge of the other: that says nothing of their secrets. */
+    private boolean isAnswerOf(final ClientClaim claim, final byte[] answers) {
+        return answer.wrap(new UnsafeBuffer(answers), 0, answers.length)
+                && answer.claim().role() == claim.role()
+                && answer.claim().sender() == claim.sender();
+    }
+
+    private void noteRefusal(final ClientClaim claim) {
+        settings.refusals().note(claim, NO_ADDRESS, admission.whyRejected(claim));
     }
 
     @Override
@@ -145,6 +164,7 @@ public final class ClusterAuthenticator implements Authenticator {
                 handshake.claim.sender(),
                 isStarted.getAsBoolean());
         if (sessionProxy.authenticate(principal.encode())) {
+            settings.refusals().note(handshake.claim, NO_ADDRESS, null);
             handshakes.remove(sessionProxy.sessionId());
         }
     }

@@ -4,21 +4,19 @@ import io.stowage.server.session.Admission;
 import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.Refusal;
+import io.stowage.server.session.Refusals;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.session.SessionEventFrame;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers the connect request that a client sends as its first message, once Aeron Cluster has authenticated it. It comes out of
  * the log, so every member asks {@link Admission}, and notes the same verdict. Belongs to the service's thread.
  */
 public final class ClusterHandshake {
-    private static final Logger LOGGER = LoggerFactory.getLogger(ClusterHandshake.class);
-
     private final Admission admission;
+    private final Refusals refusals;
     private final ClusterReplies replies;
     private final ConnectFrame frame = new ConnectFrame();
     private final SessionEventFrame event;
@@ -30,6 +28,7 @@ public final class ClusterHandshake {
             final int maxCommandLength,
             final ClusterReplies replies) {
         this.admission = new Admission(clusterId, settings);
+        this.refusals = settings.refusals();
         this.replies = replies;
         this.event = new SessionEventFrame(
                 clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits(), memberId, maxCommandLength);
@@ -52,9 +51,9 @@ public final class ClusterHandshake {
             session.open();
         } else {
             session.refuse(timestampMs);
-            LOGGER.warn("refused {}: {} / {}: {}", session, refusal.result(), refusal.reason(), refusal.detail());
         }
         if (replies.isLeading()) {
+            refusals.note(claim, "", refusal);
             final DirectBuffer answer = event.verdict(claim.correlationId(), session.id(), position, refusal);
             replies.send(session, answer, 0, event.length());
         }

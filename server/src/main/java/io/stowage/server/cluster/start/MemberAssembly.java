@@ -183,7 +183,11 @@ public final class MemberAssembly implements AutoCloseable {
 
     private @Nullable MemberDoor openDoor(final MemberNames names) {
         final MemberDoor door = MemberDoor.open(ctx, names.address(ctx.memberId()), figures::position, errors);
-        return door == null ? null : host.keep(door);
+        if (door == null) {
+            return null;
+        }
+        host.status().overflowCount(door::overflowCount);
+        return host.keep(door);
     }
 
     /** The cluster's own snapshot is where the new ones begin to count, and this member keeps its copy. */
@@ -203,6 +207,7 @@ public final class MemberAssembly implements AutoCloseable {
                 first != null && LogReach.isEmpty(directory(CLUSTER))
                         ? FirstState.load(first, ctx.limits())
                         : new Engine(ctx.limits()));
+        engine.troublesOfHost(host.doors()::tell);
         // journal.sync is for the cluster's log, which has all that this journal has.
         final MemberJournal journal = joined.keep(new MemberJournal(
                 () -> ctx.journal().copy().syncLevel(SyncLevel.PROCESS).errorHandler(errors),
@@ -408,8 +413,8 @@ public final class MemberAssembly implements AutoCloseable {
         host.logSetup(LOGGER);
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
-                    "no secrets are configured: whoever can use this machine is accepted in any role; run 'stowage init'"
-                            + " and name its secrets file");
+                    "no secrets are configured: whoever can use this machine is accepted in any role; run 'stowage init"
+                            + " --add-secrets'");
         } else if (ctx.members().size() > 1 && ctx.sessions().secrets().isSharedByMembers()) {
             LOGGER.warn(
                     "the members share one secret, so that each could speak for another: give each one of its own, which"

@@ -1,0 +1,83 @@
+package io.stowage.server;
+
+import io.stowage.codecs.TroubleKind;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
+import io.stowage.server.session.Refusals.Lockout;
+import io.stowage.server.session.SessionContext;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.ErrorHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the log and {@code stowage health} whom a host's doors refuse, and whether they stand open to other users of the machine. A thread
+ * of its own writes the log and reads the accounts, so that no door waits for a disk, however many knock.
+ */
+public final class DoorWatch implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DoorWatch.class);
+    private static final long LOOK_INTERVAL_MS = 1_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final SessionContext sessions;
+    private final PeriodicTask task;
+    private long nextLogNs = System.nanoTime();
+    private long nextAccountsNs = nextLogNs;
+    private volatile int people;
+
+    DoorWatch(final SessionContext sessions, final ErrorHandler errorHandler) {
+        this.sessions = sessions;
+        this.task = new PeriodicTask("stowage-doors", LOOK_INTERVAL_MS, this::look, errorHandler);
+    }
+
+    DoorWatch start() {
+        look();
+        task.start();
+        return this;
+    }
+
+    private void look() {
+        final long nowNs = System.nanoTime();
+        if (nowNs - nextLogNs >= 0 && logNews()) {
+            nextLogNs = nowNs + LOG_INTERVAL_NS;
+        }
+        final Path accounts = sessions.accountsFile();
+        if (accounts != null && sessions.secrets().isEmpty() && nowNs - nextAccountsNs >= 0) {
+            nextAccountsNs = nowNs + ACCOUNTS_INTERVAL_NS;
+            people = Accounts.countPeople(accounts);
+        }
+    }
+
+    private boolean logNews() {
+        final List<String> lines = sessions.refusals().takeNews();
+        lines.forEach(line -> LOGGER.warn("{}", line));
+        return !lines.isEmpty();
+    }
+
+    /** Adds what is wrong at the doors now. By the engine's thread, when an operator asks. */
+    public void tell(final Troubles troubles) {
+        // One person is whoever runs the server, under the own account or that of a service.
+        if (people > 1 && sessions.secrets().isEmpty()) {
+            troubles.add(TroubleKind.NO_SECRETS, 0).found = people;
+        }
+        for (final Lockout lockout : sessions.refusals().lockouts()) {
+            final Trouble trouble = troubles.add(TroubleKind.SECRET_REFUSED, lockout.sender());
+            trouble.reason = lockout.reason();
+            trouble.expected = lockout.role().value();
+            trouble.found = lockout.count();
+            final byte[] address = lockout.address().getBytes(StandardCharsets.US_ASCII);
+            System.arraycopy(address, 0, trouble.text, 0, Math.min(address.length, trouble.text.length));
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+        logNews();
+    }
+}

@@ -1,0 +1,91 @@
+package io.stowage.server.datagram;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.RegisterNodeDecoder;
+import io.stowage.codecs.Role;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.ReplySink;
+import io.stowage.server.FrameBuilder;
+import io.stowage.server.ingress.JournalState;
+import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.RequestSink;
+import io.stowage.server.session.Authorisation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+class DatagramAdapterTest {
+    private static final UUID CLUSTER = new UUID(1, 2);
+    private static final int CHUNK = 7;
+
+    @Test
+    void shouldTakeNothingButAChunksOwnCommands() {
+        final DatagramLink link = new DatagramLink(64 << 10);
+        final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, CHUNK);
+        final Log log = new Log();
+        for (final UnsafeBuffer frame : List.of(
+                frames.registerNode("10.0.0.1", "n1"),
+                frames.statusQuery(),
+                frames.removeNode(1),
+                frames.keepAlive(CHUNK + 1),
+                frames.as(CLUSTER, Role.OPERATOR, CHUNK).removeNode(1),
+                frames.as(CLUSTER, Role.EXTENT_MANAGER, CHUNK).connectEm())) {
+            link.request(1, CHUNK, frame, 0, frame.capacity());
+        }
+
+        try (Engine engine = new Engine(Limits.small())) {
+            final QuietRequests quiet = new QuietRequests(engine, ReplySink.NONE, 1);
+            final DatagramAdapter adapter =
+                    new DatagramAdapter(link, new Authorisation(true), 1, 2, 4 << 10, log, log, quiet);
+            adapter.poll(100);
+
+            assertThat(log.taken).containsExactly(RegisterNodeDecoder.TEMPLATE_ID);
+            assertThat(adapter.refusedCount()).isEqualTo(5);
+        }
+    }
+
+    /** Has room for everything. */
+    private static final class Log implements RequestSink, JournalState {
+        private final List<Integer> taken = new ArrayList<>();
+
+        @Override
+        public boolean hasRoom(final int length) {
+            return true;
+        }
+
+        @Override
+        public void addCommand(final long sessionId, final DirectBuffer source, final int offset, final int length) {
+            taken.add(Engine.templateId(source, offset, length));
+        }
+
+        @Override
+        public void addQuery(final long sessionId, final DirectBuffer source, final int offset, final int length) {
+            addCommand(sessionId, source, offset, length);
+        }
+
+        @Override
+        public boolean hasSpace() {
+            return true;
+        }
+
+        @Override
+        public long neededBytes() {
+            return 0;
+        }
+
+        @Override
+        public long freeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long position() {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.StowageClient;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
+import io.stowage.engine.Limits;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.session.SecretsFile;
+import io.stowage.tools.config.Settings;
+import io.stowage.tools.connect.ServerConnection;
+import io.stowage.tools.serve.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server without secrets on a machine that has several users. */
+@Timeout(300)
+class AddSecretsTest {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final String ONE_USER = "root:x:0:0::/root:/bin/sh\nada:x:1000:1000::/home/ada:/bin/sh\n";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldWarnOfOtherUsersUntilTheCommandHasLockedThemOut() throws IOException {
+        try (StandaloneServer server = launch(ONE_USER + "bob:x:1001:1001::/home/bob:/bin/sh\n");
+                ServerConnection own = ServerConnection.of(server, TIMEOUT_NS)) {
+            // given
+            connectWithoutASecret(own);
+            assertThat(run("health"))
+                    .contains("WARN NO_SECRETS: ", "each of the 2 users", "'stowage init --add-secrets'");
+            assertThat(run("status")).doesNotContain("NO_SECRETS");
+
+            // when
+            Cli.run("init", "--add-secrets", "--dir", directory.toString()).text();
+            final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
+            while (server.context().sessions().secrets().isEmpty() && !Thread.interrupted()) {
+                idle.idle();
+            }
+
+            // then: commands and the server's own agent go on
+            assertThat(run("health")).doesNotContain("NO_SECRETS", "SECRET_REFUSED");
+            BlockingOperator.connect(own.newSession(Role.OPERATOR), TIMEOUT_NS).close();
+            assertThatThrownBy(() -> connectWithoutASecret(own)).isInstanceOf(StowageException.class);
+            assertThat(run("health"))
+                    .contains(
+                            "WARN SECRET_REFUSED: 1 client locked out for want of the right secret\n",
+                            "    service manager 0: wrong secret, refused 1 time\n");
+            assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
+                            .complaint(ExitCode.FAILED))
+                    .contains("has secrets already");
+        }
+    }
+
+    @Test
+    void shouldNotWarnOnAMachineOfOnePerson() throws IOException {
+        try (StandaloneServer server = launch(ONE_USER)) {
+            assertThat(server.context().sessions().secrets().isEmpty()).isTrue();
+            assertThat(run("health")).doesNotContain("NO_SECRETS");
+        }
+    }
+
+    @Test
+    void shouldGiveSecretsToAllMembersOrToNone() throws IOException {
+        for (int id = 0; id < 3; id++) {
+            final Path member = directory.resolve("member-" + id);
+            Files.createDirectories(member.resolve("cluster"));
+            Files.writeString(
+                    member.resolve("stowage.conf"),
+                    "cluster.members = \"0=localhost:5710,1=localhost:5720,2=localhost:5730\"\n");
+        }
+        final Path first = directory.resolve("member-0");
+        assertThat(Cli.run("init", "--add-secrets", "--dir", first.toString()).complaint(ExitCode.FAILED))
+                .contains("all 3 members need the same secrets");
+
+        Cli.run("init", "--add-secrets", "--dir", directory.toString()).text();
+
+        assertThat(directory.resolve("member-2/secrets")).hasSameBinaryContentAs(first.resolve("secrets"));
+        assertThat(SecretsFile.read(first.resolve("secrets")).isSharedByMembers())
+                .isFalse();
+    }
+
+    @Test
+    void shouldWriteNothingWhereNoServerHasRun() {
+        assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
+                        .complaint(ExitCode.FAILED))
+                .contains("no server has run on");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private StandaloneServer launch(final String accounts) throws IOException {
+        Files.writeString(directory.resolve("passwd"), accounts);
+        final Settings settings = Settings.load(
+                null,
+                Map.of(
+                        "server.accounts-file", "passwd",
+                        "server.endpoint", "",
+                        "admin.endpoint", "none",
+                        "media.liveness-timeout", "60s"));
+        return StandaloneServer.launch(ServerSettings.context(settings, directory.toRealPath())
+                .limits(Limits.small())
+                .idleStrategy(IdleStrategyKind.BACKOFF));
+    }
+
+    private static void connectWithoutASecret(final ServerConnection connection) {
+        StowageClient.connect(connection.newSession(Role.SERVICE_MANAGER).secret(new byte[0]))
+                .close();
+    }
+
+    private String run(final String command) {
+        return Cli.run(command, "--dir", directory.toString(), "--timeout", "60")
+                .text();
+    }
+}
