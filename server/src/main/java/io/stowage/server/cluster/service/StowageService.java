@@ -582,7 +582,7 @@ public final class StowageService implements ClusteredService {
             final long atTheDoor = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
-                    sessions.size(),
+                    sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
                     queryCount,
                     refusedCount,
                     droppedCount,
@@ -592,6 +592,7 @@ public final class StowageService implements ClusteredService {
                     host.errorHandler().count());
             published.publish(coordinator());
             published.publish(disk);
+            published.publish(ctx.sessions().refusals());
         }
     }
 
