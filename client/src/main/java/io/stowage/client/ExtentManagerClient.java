@@ -78,6 +78,9 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
 
     private static ExtentManagerClient open(final Context context, final @Nullable Deadline deadline) {
         final SessionContext session = context.session.role(Role.EXTENT_MANAGER);
+        if (context.settings.maxItemsPerRequest() > ExtentSettings.MAX_ITEMS_PER_REQUEST_DEFAULT) {
+            session.expectLongCommands();
+        }
         session.concludeFor(deadline);
         try {
             return new ExtentManagerClient(context, session, deadline);

@@ -58,10 +58,13 @@ public final class OwnDriver implements AutoCloseable {
         }
     }
 
-    /** A program that names a directory by Aeron's property gets its driver there. */
-    static OwnDriver ofSession(final ErrorHandler errorHandler) {
+    /** A program that names a directory by Aeron's property gets its driver there, and one with long commands Aeron's own terms. */
+    static OwnDriver ofSession(final ErrorHandler errorHandler, final boolean hasLongCommands) {
         return launch(context -> {
             context.errorHandler(errorHandler);
+            if (hasLongCommands) {
+                context.publicationTermBufferLength(Configuration.termBufferLength());
+            }
             if (!CommonContext.getAeronDirectoryName().equals(CommonContext.AERON_DIR_PROP_DEFAULT)) {
                 context.aeronDirectoryName(CommonContext.getAeronDirectoryName());
             }

@@ -41,6 +41,7 @@ public final class SessionContext implements AutoCloseable {
     private boolean ownsAeron;
     private @Nullable String aeronDirectoryName;
     private boolean embedsDriver;
+    private boolean hasLongCommands;
     private @Nullable OwnDriver driver;
     private String channel = Protocol.IPC_CHANNEL;
     private int streamId = Protocol.INGRESS_STREAM_ID;
@@ -523,9 +524,14 @@ public final class SessionContext implements AutoCloseable {
         return this;
     }
 
+    /** Commands may be longer than a small driver of its own would carry. */
+    void expectLongCommands() {
+        hasLongCommands = true;
+    }
+
     private void makeAeron(final Deadline deadline) {
         if (embedsDriver) {
-            driver = OwnDriver.ofSession(errorHandler);
+            driver = OwnDriver.ofSession(errorHandler, hasLongCommands);
             aeronDirectoryName = driver.aeronDirectoryName();
         }
         try {

@@ -8,6 +8,8 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
 import io.stowage.client.scripted.Waiting;
+import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import java.io.File;
@@ -178,6 +180,26 @@ class StowageClientTest {
                 }
             }
             assertThat(directory.getParentFile()).doesNotExist();
+        }
+    }
+
+    @Test
+    void shouldCarryCommandsAsLongAsEverForWhoRaisesTheItemsOfARequest() {
+        final SessionContext session = new SessionContext()
+                .embeddedDriver(true)
+                .channel("aeron:udp?endpoint=127.0.0.1:0")
+                .senderId(1)
+                .incarnation(1)
+                .errorHandler(error -> {});
+        try (ScriptedServer udp = new ScriptedServer(DRIVER.aeron(), session.channel());
+                ExtentManagerClient _ = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                        .session(session.channel(udp.resolvedChannel()))
+                        .settings(new ExtentSettings().maxItemsPerRequest(4_096))
+                        .listener((correlationId, version, reply) -> ReserveAction.ABANDON))) {
+            assertThat(session.aeron()
+                            .addExclusivePublication(udp.resolvedChannel(), 99)
+                            .maxMessageLength())
+                    .isEqualTo(2 << 20);
         }
     }
 

@@ -175,7 +175,7 @@ final class ReplyRows {
                 row.reason(),
                 row.expected(),
                 row.found(),
-                row.port() == 0
+                (row.ip().high() | row.ip().low()) == 0
                         ? ""
                         : IpAddresses.format(row.ip().high(), row.ip().low()),
                 row.port(),

@@ -58,7 +58,6 @@ public final class Answer {
             case 200 -> "OK";
             case 400 -> "Bad Request";
             case 404 -> "Not Found";
-            case 405 -> "Method Not Allowed";
             case 500 -> "Internal Server Error";
             case 503 -> "Service Unavailable";
             default -> "";

@@ -1,6 +1,5 @@
 package io.stowage.server.http;
 
-import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
@@ -31,7 +30,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers GET and HEAD, one request a connection, on one thread that never waits for a caller.
+ * Serves pages, one request a connection, on one thread that never waits for a caller. Any method reads: HAProxy checks with OPTIONS.
  *
  * <p>A newcomer is never refused, for only its request tells whether it is the supervisor. Where places run out, the address that holds the
  * most gives up the connection that has stood still longest.
@@ -189,9 +188,6 @@ public final class HttpPort implements AutoCloseable {
         if (request == null) {
             return Answer.text(
                     HTTP_BAD_REQUEST, "no HTTP/1 request of at most " + Connection.MAX_HEAD_BYTES + " bytes\n");
-        }
-        if (!request.isHead() && !request.method().equals("GET")) {
-            return Answer.text(HTTP_BAD_METHOD, "only GET and HEAD\n");
         }
         final Route route = routes.get(request.path());
         if (route == null) {

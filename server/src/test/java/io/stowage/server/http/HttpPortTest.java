@@ -168,7 +168,8 @@ class HttpPortTest {
             assertThat(rest(send(HERE, nonsense))).startsWith("HTTP/1.1 400");
         }
         assertThat(rest(send(HERE, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
-                .startsWith("HTTP/1.1 405");
+                .startsWith("HTTP/1.1 200");
+        assertThat(rest(send(HERE, "OPTIONS /livez HTTP/1.0\r\n\r\n"))).startsWith("HTTP/1.1 200");
         assertThat(rest(send(HERE, "HEAD /livez HTTP/1.0\n\n")))
                 .contains("Content-Length: 5")
                 .endsWith("\r\n\r\n");
