@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node finds out about its network: which of the other nodes that it is to probe it hardly reaches, and whether its own link is slower than it was. Answers the
+ * What a node finds out about its network: which of the other nodes that it is to probe it hardly reaches, and whether its own link is much slower than it was. Answers the
  * probes of others. Belongs to the agent's thread.
  */
 final class PathWatch implements AutoCloseable {
@@ -52,11 +52,10 @@ final class PathWatch implements AutoCloseable {
     private final InetAddress dataAddress;
     private final NetworkProbe cards = new NetworkProbe(TimeUnit.SECONDS.toNanos(1));
     private final Map<InetSocketAddress, Integer> chunks = new HashMap<>();
+    private final LinkSpeed link = new LinkSpeed();
     private long findAtNs;
     private int finds;
     private long linkAtNs;
-    private long fastestLink;
-    private boolean isLinkSlow;
 
     private PathWatch(final PathProbe probe, final InetAddress dataAddress) {
         this.probe = probe;
@@ -156,21 +155,18 @@ final class PathWatch implements AutoCloseable {
         }
     }
 
-    /** Whether the card with the data IP, or one below it, has a slower link than it once had: as when 25 Gb/s became 1. */
+    /** Whether the card with the data IP, or one below it, has become too slow. */
     private boolean isLinkSlow() {
         final long nowNs = System.nanoTime();
         if (nowNs - linkAtNs >= 0) {
             linkAtNs = nowNs + LINK_INTERVAL_NS;
             final long speed = linkSpeed();
-            final boolean isSlow = speed > 0 && speed < fastestLink;
-            if (isSlow != isLinkSlow) {
+            if (link.read(speed)) {
                 LOGGER.warn(
-                        "the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, fastestLink / 1_000_000);
+                        "the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, link.fastest() / 1_000_000);
             }
-            isLinkSlow = isSlow;
-            fastestLink = Math.max(fastestLink, speed);
         }
-        return isLinkSlow;
+        return link.isSlow();
     }
 
     /** Bits a second of all links together; 0: not known. */
