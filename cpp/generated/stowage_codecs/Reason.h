@@ -102,6 +102,8 @@ public:
         REPOSITIONS_LEFT = static_cast<std::uint16_t>(70),
         CAPABILITY_IN_USE = static_cast<std::uint16_t>(71),
         CHUNK_ELSEWHERE = static_cast<std::uint16_t>(72),
+        SOURCES_SILENT = static_cast<std::uint16_t>(73),
+        SOURCES_LOST = static_cast<std::uint16_t>(74),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -182,6 +184,8 @@ public:
             case static_cast<std::uint16_t>(70): return REPOSITIONS_LEFT;
             case static_cast<std::uint16_t>(71): return CAPABILITY_IN_USE;
             case static_cast<std::uint16_t>(72): return CHUNK_ELSEWHERE;
+            case static_cast<std::uint16_t>(73): return SOURCES_SILENT;
+            case static_cast<std::uint16_t>(74): return SOURCES_LOST;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -264,6 +268,8 @@ public:
             case REPOSITIONS_LEFT: return "REPOSITIONS_LEFT";
             case CAPABILITY_IN_USE: return "CAPABILITY_IN_USE";
             case CHUNK_ELSEWHERE: return "CHUNK_ELSEWHERE";
+            case SOURCES_SILENT: return "SOURCES_SILENT";
+            case SOURCES_LOST: return "SOURCES_LOST";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }

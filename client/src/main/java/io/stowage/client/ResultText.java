@@ -156,6 +156,11 @@ public final class ResultText {
                                 + "; remove that one, and go back to the old address or raise the rules to level 3"
                         : "chunk " + found
                                 + " speaks from another address: a disk was copied, or moved a moment ago; let one of them go on";
+            case SOURCES_SILENT ->
+                "chunks to read from: " + expected + " needed, " + found + " alive; bring the silent ones back";
+            case SOURCES_LOST ->
+                "segments to read from: " + expected + " needed, " + found
+                        + " left; the data is lost, unless a LOST chunk is brought back";
             case NOT_DISCONNECTED ->
                 "only a chunk that is silent can be declared lost; stop it, or wait until it is silent";
             case SESSION_SUPERSEDED ->

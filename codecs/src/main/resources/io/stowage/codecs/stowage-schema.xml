@@ -99,6 +99,8 @@
       <validValue name="DISK_GONE" description="The daemon of a chunk does not find its disk">0</validValue>
       <validValue name="REGISTRATION_REFUSED" description="A disk carries the id of a chunk that is alive elsewhere">1</validValue>
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
+      <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
+      <validValue name="NODE_NEEDED" description="A node has a poor network, and is not isolated because it cannot be spared">4</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -226,6 +228,8 @@
       <validValue name="REPOSITIONS_LEFT" sinceVersion="2" description="Repositions still hold slots there; found: how many">70</validValue>
       <validValue name="CAPABILITY_IN_USE" sinceVersion="2" description="Capabilities are enabled already and cannot be held back; found: their bits">71</validValue>
       <validValue name="CHUNK_ELSEWHERE" sinceVersion="3" description="The chunk of that id is alive at another address: two disks carry one identity, or one was moved a moment ago; found: the chunk id">72</validValue>
+      <validValue name="SOURCES_SILENT" sinceVersion="3" description="Too few chunks with a segment of the extent keep alive, and enough are not LOST; expected: how many must be read, found: how many keep alive">73</validValue>
+      <validValue name="SOURCES_LOST" sinceVersion="3" description="Too few segments of the extent are left to rebuild from: its data is lost, unless a LOST chunk comes back; expected: how many must be read, found: how many are left">74</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -254,6 +258,8 @@
       <validValue name="SINK_LIMIT_PER_CHUNK" description="Running sinks per lease owner" sinceVersion="2">23</validValue>
       <validValue name="SUBHEALTH_SHARE_PPM" description="Share of the nodes that may be isolated for a poor network, parts per million; where more are poor, it is the network itself" sinceVersion="2">24</validValue>
       <validValue name="REBUILD_HEADROOM_MAX_PPM" description="Share of a pool that new data leaves for a rebuild at most, parts per million; 0: a tenth where REBUILD_HEADROOM is a chunk, any share where it is more" sinceVersion="3">25</validValue>
+      <validValue name="EM_SESSION_TIMEOUT_MS" description="Silence after which an extent manager must stop its copies, sinks and elevates, milliseconds" sinceVersion="3">26</validValue>
+      <validValue name="COPY_DEADLINE_MS" description="The longest that a copy runs on once its extent manager is silent: so long after EM_SESSION_TIMEOUT_MS its slots come back, milliseconds" sinceVersion="3">27</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -489,6 +495,7 @@
     <field name="waitingForSlot" id="17" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
     <field name="waitingForSpace" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
     <field name="slotsNeeded" id="19" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together: one at each chunk that is read or written"/>
+    <field name="unrecoverable" id="20" type="uint32" presence="optional" sinceVersion="3" description="Segments that were last refused with SOURCES_LOST"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -561,7 +568,7 @@
       <field name="priority" id="14" type="Priority" description="Priority"/>
       <field name="preferZone" id="19" type="uint32" description="Zone that the extent prefers, as when it was allocated; 0: none"/>
       <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
-      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining healthy segments">
+      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, silent ones too. A replica needs one that keeps alive, a shard k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
       <group name="exclude" id="17" dimensionType="groupSizeEncoding" description="Chunks not to be used">
@@ -876,6 +883,8 @@
     <field name="enabledCapabilities" id="9" type="uint64" description="Bits of the enabled capabilities"/>
     <field name="reportWanted" id="10" type="BooleanType" description="A full report is wanted at once"/>
     <field name="repositions" id="11" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
+    <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
+    <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
   </sbe:message>
 
   <sbe:message name="EmHeartbeatReply" id="205" description="Reply to EmHeartbeat: modes and quotas">
@@ -889,6 +898,8 @@
     <field name="elevate" id="8" type="BooleanType" description="Elevating is allowed"/>
     <field name="reportWanted" id="9" type="BooleanType" description="A full report is wanted"/>
     <field name="repositions" id="19" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
+    <field name="sessionTimeoutMs" id="20" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
+    <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -929,6 +940,7 @@
       <field name="funnel" id="8" type="Funnel" description="Where refused: chunks left after each filter"/>
       <field name="result" id="9" type="ResultCode" description="OK, NO_SPACE, NO_DOMAIN, NO_SLOT or NO_SOURCE"/>
       <field name="reposition" id="12" type="int64" presence="optional" sinceVersion="2" description="Number of the reposition, by which EndRepositions names it; 0: it takes no slots"/>
+      <field name="reason" id="13" type="Reason" presence="optional" sinceVersion="3" description="What stands behind the result"/>
       <group name="ranked" id="10" dimensionType="groupSizeEncoding" description="Sources, best first">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
       </group>
@@ -1063,8 +1075,11 @@
       <field name="waitingForSlot" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
       <field name="waitingForSpace" id="19" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
       <field name="slotsNeeded" id="20" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together"/>
-      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running"/>
-      <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="Elevates that it may be running"/>
+      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from level 3 of the rules on, that it is allowed or last told to run"/>
+      <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="The same of elevates"/>
+      <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
+      <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
+      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
     </group>
   </sbe:message>
 
@@ -1239,7 +1254,7 @@
       <field name="expected" id="3" type="int64" description="Figure of the reason"/>
       <field name="found" id="4" type="int64" description="Figure of the reason"/>
       <field name="ip" id="5" type="IpAddress" description="Where a refused registration came from"/>
-      <field name="subject" id="6" type="uint32" description="Id of the chunk or extent manager"/>
+      <field name="subject" id="6" type="uint32" description="Id of the chunk, extent manager or node"/>
       <field name="port" id="7" type="uint16" description="Port of a refused registration"/>
       <field name="reason" id="8" type="Reason" description="Why it was refused"/>
       <field name="kind" id="9" type="TroubleKind" description="What it is"/>

@@ -30,6 +30,7 @@ import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.Speculation;
 import io.stowage.engine.slots.Quotas;
+import io.stowage.engine.slots.SlotExpiry;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.space.AllocationCommands;
 import io.stowage.engine.space.AllocationItem;
@@ -95,6 +96,7 @@ final class CommandDispatcher {
     private final SpaceAccounting accounting;
     private final Slots slots;
     private final Quotas quotas;
+    private final SlotExpiry slotExpiry;
     private final ChunkStates chunkStates;
     private final Placement placement;
     private final Speculation speculation;
@@ -114,6 +116,7 @@ final class CommandDispatcher {
         reports = new Reports(tables, reservations, settlement, readiness, widths);
         slots = new Slots(tables, candidates, replies);
         quotas = new Quotas(tables, replies);
+        slotExpiry = new SlotExpiry(tables, slots, quotas);
         chunkStates = new ChunkStates(tables, candidates, replies);
         diskGone = new DiskGoneCommand(tables, chunkStates, replies);
         clusterCommands = new ClusterCommands(tables, candidates, replies);
@@ -142,7 +145,7 @@ final class CommandDispatcher {
         peerCommands = new PeerCommands(tables, replies);
         final NetworkWatch network = new NetworkWatch(tables, isolationCommands);
         silenceWatch = new SilenceWatch(tables, chunkStates, isolationCommands, network);
-        senders = new ExtentManagers(tables.ems, replies);
+        senders = new ExtentManagers(tables.cluster, tables.ems, replies);
         extentManagerCommands = new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, replies);
         placement = new Placement(tables, candidates);
         speculation = new Speculation(tables.cluster, candidates, placement);
@@ -221,6 +224,9 @@ final class CommandDispatcher {
                 if (tables.cluster.level() >= RulesLevel.V0_2) {
                     capabilities.onTick(command);
                 }
+                if (tables.cluster.level() >= RulesLevel.V0_3) {
+                    slotExpiry.onTick(command);
+                }
             }
             case SessionClosedDecoder.TEMPLATE_ID -> {
                 sessionClosed.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -242,6 +248,8 @@ final class CommandDispatcher {
         if (before < RulesLevel.V0_3 && tables.cluster.level() >= RulesLevel.V0_3) {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
             candidates.invalidate();
+            slotExpiry.begin(command);
+            quotas.enforceLimits(command);
             if (before < RulesLevel.V0_2) {
                 capabilities.forget();
             }
@@ -305,9 +313,16 @@ final class CommandDispatcher {
             case CreatePoolDecoder.TEMPLATE_ID -> poolCommands.createPool(command);
             case RemovePoolDecoder.TEMPLATE_ID -> poolCommands.removePool(command);
             case SetLicenceDecoder.TEMPLATE_ID -> clusterCommands.setLicence(command);
-            case SetConfigDecoder.TEMPLATE_ID -> clusterCommands.setConfig(command);
+            case SetConfigDecoder.TEMPLATE_ID -> setConfig(command);
             case SetMemberListDecoder.TEMPLATE_ID -> memberList.setMemberList(command);
             default -> onNewCommand(command, templateId);
+        }
+    }
+
+    private void setConfig(final CommandContext command) {
+        clusterCommands.setConfig(command);
+        if (tables.cluster.level() >= RulesLevel.V0_3) {
+            quotas.enforceLimits(command);
         }
     }
 

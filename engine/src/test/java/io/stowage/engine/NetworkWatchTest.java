@@ -222,6 +222,20 @@ class NetworkWatchTest {
     }
 
     @Test
+    void shouldIsolateHalfOfARackAtMostWhereItsNodesGoBadOneAfterTheOther() {
+        fixture.setConfig(io.stowage.codecs.ConfigKey.SUBHEALTH_SHARE_PPM, 500_000);
+        for (int last = RACKS; last <= NODES; last += 4 * RACKS) {
+            for (int i = 0; i < 3; i++) {
+                for (int node = RACKS; node < last + 4 * RACKS; node += RACKS) {
+                    keepAlive(node, List.of(node));
+                }
+                period((node, peer) -> false);
+            }
+        }
+        assertThat(isolated).hasSize(NODES / RACKS / 2);
+    }
+
+    @Test
     void shouldIsolateANodeThatKnowsItsLinkToBePoor() {
         for (int i = 0; i < 4; i++) {
             period((node, peer) -> false);

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.UnknownLevelException;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,40 @@ class RulesLevelTest {
             assertThat(replayed.stateHash()).isEqualTo(fixture.engine.stateHash());
             assertThat(replayed.level()).isEqualTo(RulesLevel.V0_2);
         }
+    }
+
+    @Test
+    void shouldCountAnExtentManagersSilenceFromTheRiseToLevel3() {
+        try (EngineFixture fixture = new EngineFixture(RulesLevel.V0_2)) {
+            fixture.healthyChunk(1, 20 * GIB);
+            fixture.healthyChunk(2, 20 * GIB);
+            fixture.connectEm(1, 1);
+            final ReserveForRepositionWriter request = new ReserveForRepositionWriter();
+            fixture.send(buffer -> {
+                fixture.header(request.wrap(buffer, 1, RepositionKind.RECOVER), Role.EXTENT_MANAGER, 1, 1);
+                request.takeSlots();
+                request.item(0, 99).replicas((short) 2);
+                request.source(1);
+                return request.encodedLength();
+            });
+            assertThat(repositionsAfter(fixture, 300))
+                    .as("level 2 takes none back")
+                    .isOne();
+
+            fixture.raiseLevel(RulesLevel.V0_3);
+
+            assertThat(repositionsAfter(fixture, 150)).isOne();
+            assertThat(repositionsAfter(fixture, 1)).isZero();
+        }
+    }
+
+    private static int repositionsAfter(final EngineFixture fixture, final int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            fixture.tick(1_000);
+        }
+        final int[] count = {0};
+        fixture.engine.visitRepositions((em, number, destination, sources) -> count[0]++);
+        return count[0];
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.FindPeersEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
@@ -180,8 +181,18 @@ class SnapshotFormatTest {
                     .kind(CommandKind.SINK)
                     .allowed(0);
             heartbeat.unusableCount(0);
-            return heartbeat.encodedLength();
+            return asOfVersion02(buffer, heartbeat.encodedLength());
         });
+    }
+
+    /** Cuts the later fields out of a heartbeat: positions in the log count its bytes, and the state holds positions. */
+    private static int asOfVersion02(final UnsafeBuffer buffer, final int length) {
+        final int blockLength = EmHeartbeatEncoder.unrecoverableEncodingOffset();
+        final byte[] groups = new byte[length - EmHeartbeatEncoder.BLOCK_LENGTH];
+        buffer.getBytes(MessageHeaderEncoder.ENCODED_LENGTH + EmHeartbeatEncoder.BLOCK_LENGTH, groups);
+        buffer.putBytes(MessageHeaderEncoder.ENCODED_LENGTH + blockLength, groups);
+        new MessageHeaderEncoder().wrap(buffer, 0).blockLength(blockLength).version(2);
+        return blockLength + groups.length;
     }
 
     private static ResultCode findPeers(final EngineFixture fixture, final int chunk) {

@@ -391,6 +391,18 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * Extent managers that have lost data, or are silent.
+     *
+     * @return in the order of their ids; none from a server before 0.3.
+     */
+    public List<ObstacleRow> obstacles() {
+        return ems(row -> row.silentMs() == EmsReplyDecoder.RowsDecoder.silentMsNullValue()
+                        || (row.unrecoverable() | row.silentMs()) == 0
+                ? null
+                : new ObstacleRow((int) row.em(), row.unrecoverable(), row.silentMs(), row.slotsBackInMs()));
+    }
+
+    /**
      * What the server steers repositions by.
      *
      * @return as of now.

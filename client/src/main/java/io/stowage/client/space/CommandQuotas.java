@@ -30,6 +30,8 @@ final class CommandQuotas {
     private int count;
     private int next;
     private boolean isUrgent;
+    private boolean isSuspended;
+    private int runningCount;
 
     CommandQuotas(final ExtentListener listener) {
         this.listener = listener;
@@ -70,10 +72,11 @@ final class CommandQuotas {
     /** Begins a command, if one more may run. */
     boolean tryAcquire(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
-        if (runs[row] >= allowed[row]) {
+        if (isSuspended || runs[row] >= allowed[row]) {
             return false;
         }
         runs[row]++;
+        runningCount++;
         changed(row);
         return true;
     }
@@ -86,6 +89,7 @@ final class CommandQuotas {
         }
         isUrgent |= runs[row] > allowed[row];
         runs[row]--;
+        runningCount--;
         changed(row);
     }
 
@@ -103,6 +107,7 @@ final class CommandQuotas {
     /** Commands of an earlier incarnation that still run. */
     void preload(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
+        runningCount += commands - runs[row];
         runs[row] = commands;
         changed(row);
     }
@@ -119,6 +124,28 @@ final class CommandQuotas {
         }
     }
 
+    boolean isAnyRunning() {
+        return runningCount > 0;
+    }
+
+    /** The server was not heard for the session time: nothing may begin. Gives whether anything runs. */
+    boolean suspend() {
+        isSuspended = true;
+        return isAnyRunning();
+    }
+
+    /** It is heard again. What it allowed may have expired, so that is given back, and what still runs is told anew. */
+    void resume() {
+        for (int row = 0; row < count && isSuspended; row++) {
+            if ((allowed[row] | runs[row] | waits[row]) != 0) {
+                allowed[row] = 0;
+                isUrgent = true;
+                changed(row);
+            }
+        }
+        isSuspended = false;
+    }
+
     void onAllowed(final CommandKind kind, final int chunk, final long change, final int commands) {
         final int row = row(kind, chunk);
         if (change <= changes[row]) {
@@ -127,7 +154,7 @@ final class CommandQuotas {
         changes[row] = change;
         allowed[row] = commands;
         changed(row);
-        if (waits[row] > 0 && commands > runs[row]) {
+        if (waits[row] > 0 && commands > runs[row] && !isSuspended) {
             listener.onSlots(kind, chunk, commands - runs[row]);
         }
     }

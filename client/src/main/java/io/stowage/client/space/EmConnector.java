@@ -33,6 +33,7 @@ final class EmConnector {
     private final LastTold lastTold;
     private final RunningRepositions running;
     private final CommandQuotas quotas;
+    private final SlotLease lease;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(128);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ConnectEmEncoder connectEm = new ConnectEmEncoder();
@@ -61,11 +62,13 @@ final class EmConnector {
             final DeltaSender deltas,
             final LastTold lastTold,
             final RunningRepositions running,
-            final CommandQuotas quotas) {
+            final CommandQuotas quotas,
+            final SlotLease lease) {
         this.deltas = deltas;
         this.lastTold = lastTold;
         this.running = running;
         this.quotas = quotas;
+        this.lease = lease;
         this.settings = settings;
         this.ledger = ledger;
         this.identity = identity;
@@ -174,6 +177,7 @@ final class EmConnector {
         }
         running.onConnected(reply.repositions());
         quotas.onConnected();
+        lease.onReply(deadlineNs - settings.requestTimeoutNs(), reply.sessionTimeoutMs(), reply.expiredReposition());
         deltas.onReportInForce(lastReportedVersion);
         // The server came back with an older state: reservations that it granted may be gone, and what is given back of
         // them

@@ -50,6 +50,24 @@ public interface ExtentListener {
     default void onReposition(final Reposition reposition) {}
 
     /**
+     * A segment of the {@link RepositionQueue} cannot be rebuilt: too few of its sources are left. It stays in the queue, and goes on if a LOST one comes back.
+     *
+     * @param reposition whose extent has lost its data.
+     */
+    default void onUnrecoverable(final Reposition reposition) {}
+
+    /**
+     * A copy must stop, because its slots go to others: no command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server tells that it has taken them back. Break it
+     * off, end it with {@link ExtentProtocol#endReposition(Reposition, boolean)} as any other, and ask for it again. Its space stays reserved until then.
+     *
+     * @param number of the reposition; told once. One that was ended by its destination is told too while others like it run.
+     */
+    default void onStopReposition(final long number) {}
+
+    /** The same for all sinks and elevates that run: break them off, and {@link ExtentProtocol#releaseSlot release} their slots. None begins before the server is heard again. */
+    default void onStopCommands() {}
+
+    /**
      * More commands may run that need no reservation, and some wait: {@link ExtentProtocol#tryAcquireSlot} takes a slot for each.
      *
      * @param kind  of the commands.

@@ -58,6 +58,7 @@ public final class ExtentProtocol {
     private final LeaseOwners leaseOwners;
     private final Heartbeat heartbeat;
     private final RunningRepositions running;
+    private final SlotLease lease;
     private final RequestStates states;
     private final ReplyAdapter replies;
 
@@ -85,10 +86,13 @@ public final class ExtentProtocol {
         final LastTold lastTold = new LastTold(listener);
         running = new RunningRepositions(settings, identity, ledger, report);
         quotas = new CommandQuotas(listener);
-        connector = new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas);
+        lease = new SlotLease(running, quotas, listener);
+        connector =
+                new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas, lease);
         leaseOwners = new LeaseOwners(identity);
-        states = new RequestStates(settings, ledger, identity, listener, requests, report, connector, deltas, running);
-        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue());
+        states = new RequestStates(
+                settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
+        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease);
         replies = new ReplyAdapter(identity, listener, connector, heartbeat, lastTold, report, states, running, quotas);
     }
 
@@ -130,6 +134,7 @@ public final class ExtentProtocol {
         heartbeat.onDisconnected();
         report.onDisconnected();
         running.onDisconnected();
+        states.queue().onDisconnected();
     }
 
     /**
@@ -150,7 +155,7 @@ public final class ExtentProtocol {
      */
     public int poll(final long nowNs) {
         final FrameSink out = sink;
-        final int work = states.endExpired(nowNs);
+        final int work = states.endExpired(nowNs) + lease.poll(nowNs);
         if (out == null) {
             return work;
         }

@@ -90,7 +90,7 @@ public final class ExtentSettings {
     }
 
     /**
-     * Time from one heartbeat to the next; 0: none.
+     * Time from one heartbeat to the next; 0: none. While slots are held, there are three in {@code EM_SESSION_TIMEOUT_MS} at least.
      *
      * @param intervalNs nanoseconds.
      * @return this.

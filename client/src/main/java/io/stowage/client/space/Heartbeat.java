@@ -29,12 +29,14 @@ final class Heartbeat {
     private final CommandQuotas quotas;
     private final RunningRepositions running;
     private final RepositionQueue repositions;
+    private final SlotLease lease;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(128);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final EmHeartbeatEncoder beat = new EmHeartbeatEncoder();
     private boolean needsRecover;
     private long topologyVersion;
     private long awaitedCorrelationId = NONE;
+    private long sentNs;
     private long deadlineNs;
     private boolean timed;
     private long dueNs;
@@ -46,7 +48,8 @@ final class Heartbeat {
             final LastTold lastTold,
             final CommandQuotas quotas,
             final RunningRepositions running,
-            final RepositionQueue repositions) {
+            final RepositionQueue repositions,
+            final SlotLease lease) {
         this.settings = settings;
         this.identity = identity;
         this.report = report;
@@ -54,6 +57,7 @@ final class Heartbeat {
         this.quotas = quotas;
         this.running = running;
         this.repositions = repositions;
+        this.lease = lease;
     }
 
     /** A change is told at once. */
@@ -76,7 +80,10 @@ final class Heartbeat {
 
     int poll(final FrameSink out, final long nowNs) {
         final boolean isAwaiting = awaitedCorrelationId != NONE && nowNs - deadlineNs < 0;
-        if (settings.heartbeatIntervalNs() == 0 || isAwaiting || (timed && !quotas.isUrgent() && nowNs - dueNs < 0)) {
+        final boolean isDue =
+                settings.heartbeatIntervalNs() != 0 && (!timed || quotas.isUrgent() || nowNs - dueNs >= 0);
+        final boolean keepsSlots = lease.isToRenew(nowNs) && (!timed || nowNs - sentNs >= lease.beatIntervalNs());
+        if (isAwaiting || !(isDue || keepsSlots)) {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
@@ -93,6 +100,7 @@ final class Heartbeat {
         running.beforeBeat();
         awaitedCorrelationId = correlationId;
         deadlineNs = nowNs + settings.requestTimeoutNs();
+        sentNs = nowNs;
         timed = true;
         dueNs = nowNs + settings.heartbeatIntervalNs();
         return 1;
@@ -113,6 +121,7 @@ final class Heartbeat {
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
             report.want();
         }
+        lease.onReply(sentNs, reply.sessionTimeoutMs(), reply.expiredReposition());
         running.onBeat(reply.repositions());
         quotas.onHeard();
         for (final EmHeartbeatReplyDecoder.QuotasDecoder each = reply.quotas(); each.hasNext(); ) {

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CapabilityEnabledDecoder;
+import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.ConnectEmReplyDecoder;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
@@ -48,6 +49,7 @@ final class ReplyAdapter {
     private final CapabilityEnabledDecoder capabilityEnabled = new CapabilityEnabledDecoder();
     private final SlotsFreedDecoder slotsFreed = new SlotsFreedDecoder();
     private final TopologyChangedDecoder topologyChanged = new TopologyChangedDecoder();
+    private final ChunkStateChangedDecoder chunkChanged = new ChunkStateChangedDecoder();
     private long unmatched;
 
     ReplyAdapter(
@@ -160,6 +162,11 @@ final class ReplyAdapter {
             case SlotsFreedDecoder.TEMPLATE_ID -> {
                 slotsFreed.wrapAndApplyHeader(frame, offset, reader.header());
                 onSlotsFreed();
+                listener.onEvent(reader.templateId(), frame, offset, length);
+            }
+            case ChunkStateChangedDecoder.TEMPLATE_ID -> {
+                chunkChanged.wrapAndApplyHeader(frame, offset, reader.header());
+                requests.queue().onChunkChanged((int) chunkChanged.chunk());
                 listener.onEvent(reader.templateId(), frame, offset, length);
             }
             default -> listener.onEvent(reader.templateId(), frame, offset, length);

@@ -1,9 +1,11 @@
 package io.stowage.client.space;
 
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.util.Arrays;
+import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ public final class Reposition {
     long order;
 
     ResultCode refusal = ResultCode.OK;
+    Reason reason = Reason.NONE;
     long number;
     long version;
     long grantedBytes;
@@ -155,7 +158,8 @@ public final class Reposition {
     }
 
     /**
-     * All chunks with a healthy segment of the extent.
+     * All chunks with a segment of the extent, silent ones too: only those that keep alive are read. Where too few are left, name the LOST ones as well, and the segment goes
+     * on by itself if one comes back.
      *
      * @param chunks ids.
      * @return this.
@@ -242,6 +246,15 @@ public final class Reposition {
         return refusal;
     }
 
+    /**
+     * What stands behind the {@link #refusal}.
+     *
+     * @return {@link Reason#SOURCES_LOST} where the extent has lost its data; {@link Reason#NONE} where the server does not tell.
+     */
+    public Reason reason() {
+        return reason;
+    }
+
     /** {@return number of {@link SpaceClass}} */
     public int spaceClass() {
         return spaceClass;
@@ -270,6 +283,16 @@ public final class Reposition {
 
     int[] sources() {
         return sources;
+    }
+
+    /** Whether the state of one of these chunks matters to it. */
+    boolean dependsOnAny(final IntHashSet chunks) {
+        for (final int source : sources) {
+            if (chunks.contains(source)) {
+                return true;
+            }
+        }
+        return chunks.contains(replaced);
     }
 
     /** Takes over where it may run; reads the whole item. */

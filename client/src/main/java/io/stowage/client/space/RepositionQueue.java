@@ -2,6 +2,7 @@ package io.stowage.client.space;
 
 import io.stowage.client.space.Reposition.State;
 import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
@@ -62,6 +63,9 @@ public final class RepositionQueue {
     /** The same, by the chunks from which each can be read. */
     private final Int2ObjectHashMap<TreeSet<Reposition>> blockedAt = new Int2ObjectHashMap<>();
 
+    /** Those that wait for a chunk to change. */
+    private final ParkedRepositions parked = new ParkedRepositions();
+
     /** Those that were refused for another reason, in that order. */
     private final ArrayDeque<Reposition> stuck = new ArrayDeque<>();
 
@@ -70,6 +74,7 @@ public final class RepositionQueue {
     /** Segments that are missing, whether or not they are being rebuilt, by how many more their extents may lose; the last ones: several. */
     private final int[] missing = new int[3];
 
+    private int unrecoverable;
     private long slotsNeeded;
     private long added;
     private boolean isTurnUnderWay;
@@ -129,6 +134,7 @@ public final class RepositionQueue {
         return line.size()
                 + blocked.size()
                 + stuck.size()
+                + parked.size()
                 + asked.values().stream().mapToInt(each -> each.items.size()).sum();
     }
 
@@ -147,8 +153,9 @@ public final class RepositionQueue {
                 .missingOneLeft(missing[1])
                 .missingMoreLeft(missing[2])
                 .waitingForSlot(blocked.size())
-                .waitingForSpace(stuck.size())
-                .slotsNeeded(slotsNeeded);
+                .waitingForSpace(stuck.size() + parked.size())
+                .slotsNeeded(slotsNeeded)
+                .unrecoverable(unrecoverable);
     }
 
     /** Whether anything is missing. */
@@ -166,11 +173,20 @@ public final class RepositionQueue {
     /** A segment runs no longer. */
     void onEnd(final Reposition segment) {
         segment.state = State.IDLE;
+        reason(segment, Reason.NONE);
         count(segment, -1);
     }
 
+    /** Notes why a segment was refused; gives whether that is the first news of its loss. */
+    private boolean reason(final Reposition segment, final Reason reason) {
+        final int change = (reason == Reason.SOURCES_LOST ? 1 : 0) - (segment.reason == Reason.SOURCES_LOST ? 1 : 0);
+        segment.reason = reason;
+        unrecoverable += change;
+        return change > 0;
+    }
+
     int poll(final long nowNs) {
-        if (asked.isEmpty() && line.isEmpty() && blocked.isEmpty() && stuck.isEmpty()) {
+        if (asked.isEmpty() && line.isEmpty() && blocked.isEmpty() && stuck.isEmpty() && parked.size() == 0) {
             return 0;
         }
         if (!isTimed || nowNs - retryAtNs >= 0) {
@@ -194,14 +210,25 @@ public final class RepositionQueue {
     private void retry() {
         for (final Reposition each : first(blocked, RETRIES)) {
             take(each);
-            each.state = State.WAITING;
-            line.add(each);
+            lineUp(each);
         }
         for (int i = Math.min(RETRIES, stuck.size()); i > 0; i--) {
-            final Reposition each = stuck.remove();
-            each.state = State.WAITING;
-            line.add(each);
+            lineUp(stuck.remove());
         }
+        parked.wake(this::lineUp);
+    }
+
+    private void lineUp(final Reposition segment) {
+        segment.state = State.WAITING;
+        line.add(segment);
+    }
+
+    void onChunkChanged(final int chunk) {
+        parked.onChunkChanged(chunk);
+    }
+
+    void onDisconnected() {
+        parked.onDisconnected();
     }
 
     void onSlotsFreed(final int chunk, final int slots) {
@@ -261,7 +288,7 @@ public final class RepositionQueue {
                     blockedAt.remove(source);
                 }
             }
-        } else {
+        } else if (!parked.remove(segment)) {
             stuck.remove(segment);
         }
     }
@@ -279,6 +306,8 @@ public final class RepositionQueue {
             items.next();
             final Reposition segment = request.items.get(item++);
             segment.refusal = items.result();
+            final boolean isNewlyLost =
+                    reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
             if (segment.refusal == ResultCode.OK) {
                 segment.granted(version, items);
                 if (segment.number <= 0) {
@@ -291,6 +320,9 @@ public final class RepositionQueue {
                 items.sbeSkip();
                 refuse(segment);
                 isAllGranted = false;
+                if (isNewlyLost) {
+                    listener.onUnrecoverable(segment);
+                }
             }
         }
         if (isAllGranted && request.chunk != 0) {
@@ -300,10 +332,14 @@ public final class RepositionQueue {
 
     private void refuse(final Reposition segment) {
         segment.state = State.REFUSED;
-        if (segment.refusal != ResultCode.NO_SLOT) {
-            stuck.add(segment);
-            return;
+        switch (segment.refusal) {
+            case NO_SLOT -> block(segment);
+            case NO_SOURCE, UNKNOWN_CHUNK, MALFORMED, CONFLICT -> parked.add(segment);
+            default -> stuck.add(segment);
         }
+    }
+
+    private void block(final Reposition segment) {
         blocked.add(segment);
         for (final int source : segment.sources()) {
             blockedAt

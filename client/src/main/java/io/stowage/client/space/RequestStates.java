@@ -48,6 +48,7 @@ final class RequestStates {
     private final EmConnector connector;
     private final DeltaSender deltas;
     private final RunningRepositions running;
+    private final SlotLease lease;
     private final FreeRequests frees;
     private final GrantedSpace granted;
     private final RepositionQueue queue;
@@ -63,7 +64,8 @@ final class RequestStates {
             final SpaceReport report,
             final EmConnector connector,
             final DeltaSender deltas,
-            final RunningRepositions running) {
+            final RunningRepositions running,
+            final SlotLease lease) {
         this.settings = settings;
         this.ledger = ledger;
         this.identity = identity;
@@ -73,6 +75,7 @@ final class RequestStates {
         this.connector = connector;
         this.deltas = deltas;
         this.running = running;
+        this.lease = lease;
         frees = new FreeRequests(ledger, identity, this, report);
         granted = new GrantedSpace(ledger, requests, frees, running);
         queue = new RepositionQueue(listener, this, running, requests.maxItems());
@@ -242,6 +245,7 @@ final class RequestStates {
     boolean onGranted(final long correlationId, final ReserveForRepositionReplyDecoder reply, final long nowNs) {
         final int slot = requests.find(correlationId);
         final long version = requests.version(slot);
+        lease.renew(requests.deadlineNs(slot) - settings.requestTimeoutNs());
         final boolean isQueued = queue.owns(correlationId);
         final ReserveAction action = isQueued
                 ? ReserveAction.ACCEPT

@@ -206,6 +206,10 @@ final class RequestTable {
         return correlationIds[slot];
     }
 
+    long deadlineNs(final int slot) {
+        return deadlinesNs[slot];
+    }
+
     /** The reply came, but the application decides later: no deadline from now on. */
     void hold(final int slot) {
         unlink(slot);

@@ -40,6 +40,7 @@ final class RunningRepositions {
         private int spaceClass;
         private long segmentBytes;
         private boolean isToEnd;
+        private boolean isToldToStop;
 
         private Running() {}
 
@@ -138,6 +139,7 @@ final class RunningRepositions {
             added.spaceClass = spaceClass;
             added.segmentBytes = segmentBytes;
             added.isToEnd = false;
+            added.isToldToStop = false;
             final boolean isNew = running.put(number, added) == null;
             counted += isNew && number > 0 ? 1 : 0;
             lastOwn = Math.min(lastOwn, number);
@@ -187,6 +189,26 @@ final class RunningRepositions {
                 end(alike.getLong(i));
             }
         }
+    }
+
+    /** Tells the application, once for each and the oldest first, to stop those up to a number. */
+    void stopUpTo(final long last, final ExtentListener listener) {
+        for (final long number : countedNumbers()) {
+            // The listener may have ended it meanwhile.
+            final Running each = running.get(number);
+            if (number <= last && each != null && !each.isToldToStop) {
+                each.isToldToStop = true;
+                listener.onStopReposition(number);
+            }
+        }
+    }
+
+    private long[] countedNumbers() {
+        return running.keySet().stream()
+                .mapToLong(Long::longValue)
+                .filter(number -> number > 0)
+                .sorted()
+                .toArray();
     }
 
     /** A session opened, and the server told how many it counts; what ended a moment ago may be among them. */
@@ -248,11 +270,7 @@ final class RunningRepositions {
 
     /** All numbers but those that run, from the highest down. */
     private void endUnknown(final long below) {
-        final long[] known = running.keySet().stream()
-                .mapToLong(Long::longValue)
-                .filter(number -> number > 0)
-                .sorted()
-                .toArray();
+        final long[] known = countedNumbers();
         long last = Long.MAX_VALUE;
         for (int i = known.length - 1; i >= 0; i--) {
             endUnknown(known[i] + 1, last, below);

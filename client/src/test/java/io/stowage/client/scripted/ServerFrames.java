@@ -33,6 +33,9 @@ public final class ServerFrames {
     private int repositions;
     private boolean isOld;
     private ResultCode refusal = ResultCode.NO_SPACE;
+    private Reason refusalReason = Reason.NONE;
+    private long sessionTimeoutMs;
+    private long expiredReposition;
     private long lastReposition;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(4096);
     private final MessageHeaderEncoder head = new MessageHeaderEncoder();
@@ -70,7 +73,9 @@ public final class ServerFrames {
                 .thinBlockBytes(256L << 10)
                 .enabledCapabilities(0)
                 .reportWanted(reportWanted ? BooleanType.TRUE : BooleanType.FALSE)
-                .repositions(repositions);
+                .repositions(repositions)
+                .sessionTimeoutMs(sessionTimeoutMs)
+                .expiredReposition(expiredReposition);
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
@@ -86,7 +91,18 @@ public final class ServerFrames {
 
     /** Why repositions without a destination are refused from now on. */
     public void refuseBy(final ResultCode result) {
+        refuseBy(result, Reason.NONE);
+    }
+
+    public void refuseBy(final ResultCode result, final Reason reason) {
         refusal = result;
+        refusalReason = reason;
+    }
+
+    /** What connects and heartbeats are told of slots from now on. */
+    public void expireSlots(final long timeoutMs, final long expired) {
+        sessionTimeoutMs = timeoutMs;
+        expiredReposition = expired;
     }
 
     /** Number of the reposition that was granted last. */
@@ -156,7 +172,8 @@ public final class ServerFrames {
                     .space(0)
                     .spread(0);
             group.result(destination == 0 ? refusal : ResultCode.OK)
-                    .reposition(destination == 0 ? 0 : isOld ? NO_NUMBER : ++lastReposition);
+                    .reposition(destination == 0 ? 0 : isOld ? NO_NUMBER : ++lastReposition)
+                    .reason(destination == 0 ? refusalReason : Reason.NONE);
             final ReserveForRepositionReplyEncoder.ItemsEncoder.RankedEncoder ranked =
                     group.rankedCount(destination == 0 ? 0 : 2);
             if (destination != 0) {
@@ -195,7 +212,9 @@ public final class ServerFrames {
                 .drain(DrainMode.SLOW)
                 .elevate(BooleanType.TRUE)
                 .reportWanted(reportWanted ? BooleanType.TRUE : BooleanType.FALSE)
-                .repositions(repositions);
+                .repositions(repositions)
+                .sessionTimeoutMs(sessionTimeoutMs)
+                .expiredReposition(expiredReposition);
         heartbeat.quotasCount(0);
         heartbeat.movesCount(0);
         return MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength();

@@ -54,6 +54,21 @@ final class RecordingListener implements ExtentListener {
     }
 
     @Override
+    public void onUnrecoverable(final Reposition reposition) {
+        heard.add("unrecoverable " + reposition.attachment());
+    }
+
+    @Override
+    public void onStopReposition(final long number) {
+        heard.add("stop " + number);
+    }
+
+    @Override
+    public void onStopCommands() {
+        heard.add("stop commands");
+    }
+
+    @Override
     public void onFreed(final long correlationId) {
         heard.add("freed");
     }

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.scripted.SentFrames;
+import io.stowage.codecs.ChunkStateChangedEncoder;
 import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.EmHeartbeatDecoder;
+import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.EndRepositionsDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -90,6 +94,48 @@ class RepositionQueueTest {
         answer(second, 5, 6);
         assertThat(asked().sources()).containsExactly(3);
         assertThat(em.listener.take()).containsExactly("runs urgent 1->5", "runs important 1->5", "runs late 1->6");
+    }
+
+    @Test
+    void shouldLeaveAloneWhatHasNoSourceUntilOneComesBack() {
+        queue.add(missing("a", 0, 1));
+        queue.add(missing("b", 0, 2));
+        em.server.refuseBy(ResultCode.NO_SOURCE, Reason.SOURCES_LOST);
+        em.deliver(em.server.repositionReserved(asked().correlationId(), MIB, 0, 0));
+        assertThat(em.listener.take()).containsExactly("unrecoverable a", "unrecoverable b");
+        assertThat(toldUnrecoverable()).isEqualTo(2);
+        for (int i = 0; i < 5; i++) {
+            em.pass(SECOND_NS);
+        }
+        assertThat(em.sent.isEmpty()).as("nobody asks before there is news").isTrue();
+
+        final UnsafeBuffer event = new UnsafeBuffer(new byte[64]);
+        final int length = new ChunkStateChangedEncoder()
+                .wrapAndApplyHeader(event, 0, new MessageHeaderEncoder())
+                .chunk(2)
+                .encodedLength();
+        em.protocol.onFrame(event, 0, MessageHeaderEncoder.ENCODED_LENGTH + length, em.nowNs);
+        em.nowNs += SECOND_NS;
+
+        final Asked again = asked();
+        assertThat(again.sources()).containsExactly(2);
+        answer(again, 5);
+        assertThat(em.listener.take()).contains("runs b 1->5");
+        assertThat(toldUnrecoverable()).isEqualTo(1);
+
+        // news may be lost
+        for (int i = 0; i < 10 && em.sent.isEmpty(); i++) {
+            em.pass(SECOND_NS);
+        }
+        assertThat(asked().sources()).containsExactly(1);
+    }
+
+    private long toldUnrecoverable() {
+        final UnsafeBuffer beat = new UnsafeBuffer(new byte[256]);
+        queue.encode(new EmHeartbeatEncoder().wrapAndApplyHeader(beat, 0, new MessageHeaderEncoder()));
+        return new EmHeartbeatDecoder()
+                .wrapAndApplyHeader(beat, 0, new MessageHeaderDecoder())
+                .unrecoverable();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stowage.engine.chunk;
 
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
@@ -7,8 +8,10 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -17,6 +20,7 @@ import io.stowage.engine.table.RowTable;
  * <p>Whoever complains of many counts little, for it may be poor itself. A node is bad if more than half of what counts complains of it, or it complains of its own link; it is
  * isolated after three bad periods in a row, and returns after some time with hardly a complaint, which is longer each time. Where most nodes of a rack are bad at once, it is
  * their uplink: they are not isolated, but nothing is copied through it. Where more nodes are bad than may be isolated, it is the network, and nobody is.
+ * From level 3 of the rules on, half of a rack is isolated at most, and no node that is {@link NeededNodes needed}: one that becomes so returns at once.
  */
 public final class NetworkWatch {
     private static final long PERIOD_MS = 10_000;
@@ -38,6 +42,8 @@ public final class NetworkWatch {
     private final NodeHealthTable health;
     private final ProbeRings rings;
     private final IsolationCommands isolation;
+    private final NeededNodes needed;
+    private final Troubles troubles;
     private final int[] watchers;
     private final double[] heard;
     private final double[] complaining;
@@ -53,6 +59,8 @@ public final class NetworkWatch {
         health = tables.nodeHealth;
         rings = tables.rings;
         this.isolation = isolation;
+        needed = new NeededNodes(tables);
+        troubles = tables.troubles;
         watchers = new int[nodes.capacity()];
         heard = new double[nodes.capacity()];
         complaining = new double[nodes.capacity()];
@@ -90,7 +98,7 @@ public final class NetworkWatch {
             health.periods(node, isBad ? health.badPeriods(node) + 1 : 0, isGood ? health.goodPeriods(node) + 1 : 0);
             knownInRack[nodes.rack(node)]++;
             if (health.isIsolated(node)) {
-                isolated += mayReturn(node) ? isolate(command, node, false) : 1;
+                isolated += mayReturn(node) || isNeeded(node) ? isolate(command, node, false) : 1;
             } else if (health.badPeriods(node) >= BAD_PERIODS) {
                 candidates[found++] = node;
                 badInRack[nodes.rack(node)]++;
@@ -101,9 +109,31 @@ public final class NetworkWatch {
         final long most = share == 0 ? 0 : Math.max(1, measured * share / MILLION);
         final boolean isNetwork = isolated + left > most;
         for (int i = 0; i < left && !isNetwork; i++) {
-            isolate(command, candidates[i], true);
+            isolateIfSpare(command, candidates[i]);
         }
         cluster.poorNetwork(isNetwork ? left : 0, found - left);
+    }
+
+    private void isolateIfSpare(final CommandContext command, final int node) {
+        if (isNeeded(node) || isRackAtItsLimit(nodes.rack(node))) {
+            troubles.note(TroubleKind.NODE_NEEDED, nodes.id(node), command.timestampMs());
+        } else {
+            troubles.settle(TroubleKind.NODE_NEEDED, nodes.id(node));
+            isolate(command, node, true);
+        }
+    }
+
+    private boolean isNeeded(final int node) {
+        return cluster.level() >= RulesLevel.V0_3 && needed.isNeeded(node);
+    }
+
+    /** Nodes that go bad one after the other are never taken for an uplink, and would take the whole rack. */
+    private boolean isRackAtItsLimit(final int rack) {
+        int isolated = 0;
+        for (int node = 0; node < nodes.highWater(); node++) {
+            isolated += isKnown(node) && nodes.rack(node) == rack && health.isIsolated(node) ? 1 : 0;
+        }
+        return cluster.level() >= RulesLevel.V0_3 && isolated >= Math.max(1, knownInRack[rack] / 2);
     }
 
     /** Sums what counts of those who probe a node, and of these who complain of it. */

@@ -3,15 +3,19 @@ package io.stowage.engine.command;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
 
 /** Finds the extent manager that a command comes from, and fences what is too old. */
 public final class ExtentManagers {
+    private final ClusterTable cluster;
     private final ExtentManagerTable ems;
     private final Replies replies;
 
-    public ExtentManagers(final ExtentManagerTable ems, final Replies replies) {
+    public ExtentManagers(final ClusterTable cluster, final ExtentManagerTable ems, final Replies replies) {
+        this.cluster = cluster;
         this.ems = ems;
         this.replies = replies;
     }
@@ -77,6 +81,9 @@ public final class ExtentManagers {
     public void seen(final CommandContext command, final int em) {
         ems.incarnation(em, command.header().incarnation());
         ems.lastSeenMs(em, command.timestampMs());
+        if (cluster.level() >= RulesLevel.V0_3) {
+            ems.aliveAtMs(em, command.timestampMs() - cluster.pausedMs());
+        }
         if (speaksForItself(command)) {
             ems.session(em, command.sessionId());
         }

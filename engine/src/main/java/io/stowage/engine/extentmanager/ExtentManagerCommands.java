@@ -10,10 +10,12 @@ import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveEmDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.command.ToldCapabilities;
+import io.stowage.engine.slots.ExtentManagerSilence;
 import io.stowage.engine.slots.Quotas;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.space.Readiness;
@@ -25,6 +27,7 @@ import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /** Extent managers come, beat and go. */
@@ -37,6 +40,8 @@ public final class ExtentManagerCommands {
     private final Reports reports;
     private final Slots slots;
     private final Quotas quotas;
+    private final ExtentManagerSilence silence;
+    private final Troubles troubles;
     private final Replies replies;
     private final ConnectEmDecoder connect = new ConnectEmDecoder();
     private final EmHeartbeatDecoder heartbeat = new EmHeartbeatDecoder();
@@ -55,6 +60,8 @@ public final class ExtentManagerCommands {
         cluster = tables.cluster;
         config = tables.config;
         ems = tables.ems;
+        silence = new ExtentManagerSilence(tables);
+        troubles = tables.troubles;
         this.senders = senders;
         this.readiness = readiness;
         this.reports = reports;
@@ -122,7 +129,9 @@ public final class ExtentManagerCommands {
                                 ? cluster.enabledEmCapabilities()
                                 : cluster.enabledCapabilities())
                 .reportWanted(isReportWanted(em))
-                .repositions(slots.held(em));
+                .repositions(slots.held(em))
+                .sessionTimeoutMs(silence.sessionTimeoutMs())
+                .expiredReposition(ems.expiredReposition(em));
         replies.send(command, connectReply.encodedLength());
     }
 
@@ -151,7 +160,9 @@ public final class ExtentManagerCommands {
                 .drain(DrainMode.OFF)
                 .elevate(BooleanType.FALSE)
                 .reportWanted(isReportWanted(em))
-                .repositions(slots.held(em));
+                .repositions(slots.held(em))
+                .sessionTimeoutMs(silence.sessionTimeoutMs())
+                .expiredReposition(ems.expiredReposition(em));
         if (hasQuotas) {
             quotas.answer(em, toldBy(command), heartbeatReply);
         } else {
@@ -170,6 +181,13 @@ public final class ExtentManagerCommands {
         missing(em, Missing.FOR_SPACE, heartbeat.waitingForSpace());
         final long slotsNeeded = heartbeat.slotsNeeded();
         ems.slotsNeeded(em, slotsNeeded == EmHeartbeatDecoder.slotsNeededNullValue() ? 0 : slotsNeeded);
+        if (cluster.level() >= RulesLevel.V0_3) {
+            missing(em, Missing.UNRECOVERABLE, heartbeat.unrecoverable());
+            if (ems.missing(em, Missing.UNRECOVERABLE) > 0) {
+                // Its own count says more than a refusal, and tells when that is over.
+                troubles.settle(TroubleKind.DATA_LOST, ems.id(em));
+            }
+        }
     }
 
     private void missing(final int em, final Missing what, final long told) {

@@ -11,10 +11,13 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -25,6 +28,8 @@ final class ExtentManagerQueries {
     private final ExtentManagerTable ems;
     private final RepositionTable repositions;
     private final QuotaTable quotas;
+    private final ClusterTable cluster;
+    private final ExtentManagerSilence silence;
     private final IntPredicate isUsed;
     private final Page page = new Page();
     private final EmsQueryDecoder emsQuery = new EmsQueryDecoder();
@@ -36,6 +41,8 @@ final class ExtentManagerQueries {
         ems = tables.ems;
         repositions = tables.repositions;
         quotas = tables.quotas;
+        cluster = tables.cluster;
+        silence = new ExtentManagerSilence(tables);
         this.replies = replies;
         isUsed = ems::isUsed;
     }
@@ -73,7 +80,10 @@ final class ExtentManagerQueries {
                         .waitingForSpace(ems.missing(em, Missing.FOR_SPACE))
                         .slotsNeeded(ems.slotsNeeded(em))
                         .sinks(quotasOf(em, CommandKind.SINK))
-                        .elevates(quotasOf(em, CommandKind.ELEVATE));
+                        .elevates(quotasOf(em, CommandKind.ELEVATE))
+                        .unrecoverable(ems.missing(em, Missing.UNRECOVERABLE))
+                        .silentMs(silence.silentMs(em, query.timestampMs()))
+                        .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()));
                 left--;
             }
         }
@@ -103,11 +113,14 @@ final class ExtentManagerQueries {
         replies.send(query, reservationsReply.encodedLength());
     }
 
-    /** Commands of a kind that an extent manager may be running. */
+    /** Commands of a kind that an extent manager is allowed, or told that it still runs; below level 3, the most that it may be running. */
     private int quotasOf(final int em, final CommandKind kind) {
         int sum = 0;
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = quotas.next(row)) {
-            sum += quotas.kind(row) == kind.value() ? quotas.bound(row) : 0;
+            final int commands = cluster.level() >= RulesLevel.V0_3
+                    ? Math.max(quotas.allowance(row), quotas.runs(row))
+                    : quotas.bound(row);
+            sum += quotas.kind(row) == kind.value() ? commands : 0;
         }
         return sum;
     }

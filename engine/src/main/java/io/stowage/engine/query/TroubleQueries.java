@@ -16,7 +16,7 @@ import io.stowage.engine.table.RowTable;
 
 /** The troubles that still last. */
 final class TroubleQueries {
-    /** A refused daemon tries again within seconds; one that does not was stopped. */
+    /** Whoever is refused tries again within seconds; one that does not was stopped. */
     private static final long RETRY_MS = 30_000;
 
     private final Replies replies;
@@ -65,12 +65,19 @@ final class TroubleQueries {
         if (trouble.kind == TroubleKind.REPORT_REFUSED) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }
+        final boolean isRecent = Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS;
+        if (trouble.kind == TroubleKind.DATA_LOST) {
+            return isRecent && ems.findById(trouble.subject) != RowTable.NONE;
+        }
+        if (trouble.kind == TroubleKind.NODE_NEEDED) {
+            return isRecent && nodes.findById(trouble.subject) != RowTable.NONE;
+        }
         final int chunk = chunks.findById(trouble.subject);
         if (chunk == RowTable.NONE || trouble.kind == TroubleKind.DISK_GONE) {
             return chunk != RowTable.NONE;
         }
         final boolean hasMovedThere = nodes.findByIp(trouble.ipHigh, trouble.ipLow) == chunks.node(chunk)
                 && (trouble.port == 0 || trouble.port == chunks.port(chunk));
-        return !hasMovedThere && Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS;
+        return !hasMovedThere && isRecent;
     }
 }

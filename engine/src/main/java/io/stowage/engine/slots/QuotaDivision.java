@@ -44,10 +44,31 @@ final class QuotaDivision {
             share(first, changes);
         }
         int toGive = Math.max(starving - comingBack, allowed - limit);
-        for (int row = holder(first); toGive > 0 && row != NOBODY; row = holder(first)) {
+        for (int row = holder(first, false); toGive > 0 && row != NOBODY; row = holder(first, false)) {
             changes.allow(row, rows.allowance(row) - 1);
             toGive--;
         }
+    }
+
+    /** Takes back all that is allowed beyond a limit, also a holder's last slot. */
+    void cutTo(final int chunk, final int kind, final int limit, final Changes changes) {
+        final int first = rows.firstSharing(chunk, kind);
+        count(first, limit);
+        for (int over = allowed - limit; over > 0; ) {
+            final int row = holder(first, true);
+            // In large steps, for each is a message: down to the mean that the limit leaves.
+            final int cut = Math.clamp(rows.allowance(row) - limit / holders(first), 1, over);
+            changes.allow(row, rows.allowance(row) - cut);
+            over -= cut;
+        }
+    }
+
+    private int holders(final int first) {
+        int holders = 0;
+        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
+            holders += rows.allowance(row) > 0 ? 1 : 0;
+        }
+        return holders;
     }
 
     private void count(final int first, final int limit) {
@@ -120,13 +141,13 @@ final class QuotaDivision {
     }
 
     /** Who has most; of those that have as much, who has had it longest. The last slot only goes on once something ran on it, or it would go round for ever. */
-    private int holder(final int first) {
+    private int holder(final int first, final boolean isOverLimit) {
         int holder = NOBODY;
         for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
             final int allowance = rows.allowance(row);
             final int most = holder == NOBODY ? 0 : rows.allowance(holder);
-            final boolean mayGive =
-                    allowance > 1 || (allowance == 1 && rows.runs(row) > 0 && nowMs - rows.sinceMs(row) >= QUANTUM_MS);
+            final boolean hadItsTurn = rows.runs(row) > 0 && nowMs - rows.sinceMs(row) >= QUANTUM_MS;
+            final boolean mayGive = allowance > 1 || (allowance == 1 && (isOverLimit || hadItsTurn));
             if (mayGive && (allowance > most || (allowance == most && isEarlier(row, holder)))) {
                 holder = row;
             }

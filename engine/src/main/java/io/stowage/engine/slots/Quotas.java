@@ -14,6 +14,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.QuotaTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -91,8 +92,8 @@ public final class Quotas implements QuotaDivision.Changes {
                 return;
             }
             row = rows.create(ems, speaker, chunk, kind);
-            // Where the state was lost, or an operator removed the extent manager, it may run what nobody allowed.
-            if (runs > 0) {
+            // After a lost state, a removal or a long silence it may run, or think it may, what nobody allows.
+            if (runs > 0 || (allowed > 0 && cluster.level() >= RulesLevel.V0_3)) {
                 rows.allowance(row, 0, cluster.nextQuotaChange());
                 rows.bound(row, runs);
             }
@@ -188,14 +189,38 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
+    /** An extent manager was silent for too long. It is told, for its session may have lasted. */
+    void expire(final CommandContext from, final int em) {
+        command = from;
+        while (ems.firstQuota(em) != RowTable.NONE) {
+            revoke(ems.firstQuota(em));
+        }
+    }
+
+    /** Takes back at once what is allowed beyond the limits, which may have been lowered. */
+    public void enforceLimits(final CommandContext from) {
+        command = from;
+        speaker = RowTable.NONE;
+        final int elevate = CommandKind.ELEVATE.value();
+        final int sink = CommandKind.SINK.value();
+        division.cutTo(CLUSTER, elevate, limit(elevate), this);
+        for (int chunk = 0; chunk < chunks.highWater() && rows.count() > 0; chunk++) {
+            division.cutTo(chunk, sink, limit(sink), this);
+        }
+    }
+
+    private void revoke(final int row) {
+        rows.allowance(row, 0, cluster.nextQuotaChange());
+        tell(row);
+        rows.remove(ems, row);
+    }
+
     /** A chunk goes, and nobody sinks from it any more. All are told, for a chunk of the same id may come. */
     public void chunkRemoved(final CommandContext from, final int chunk) {
         command = from;
         final int kind = CommandKind.SINK.value();
         for (int row = rows.firstSharing(chunk, kind); row != RowTable.NONE; row = rows.firstSharing(chunk, kind)) {
-            rows.allowance(row, 0, cluster.nextQuotaChange());
-            tell(row);
-            rows.remove(ems, row);
+            revoke(row);
         }
     }
 

@@ -6,6 +6,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Limits;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
@@ -13,11 +14,15 @@ import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -26,6 +31,7 @@ import io.stowage.engine.table.RowTable;
  *
  * <p>Sources are ranked: those that reach the destination first, then not isolated before isolated, then by fewest running repositions, then by nearness to the
  * destination; those that do not keep alive are no sources. Where slots are counted, those without a free one come last and are not read.
+ * A replica needs one source, a shard k.
  */
 public final class RepositionItem extends ReservationItem {
     /** Other destinations that are tried where nothing reaches the first one; if nothing reaches these either, that is taken. */
@@ -42,9 +48,17 @@ public final class RepositionItem extends ReservationItem {
     private final NodeHealthTable paths;
     private final NodeTable nodes;
     private final DomainTable domains;
+    private final ExtentManagerTable ems;
+    private final Troubles troubles;
     private final int[] sources = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private int sourceCount;
+    /** Sources without which nothing can be rebuilt. */
+    private int neededCount;
+    /** Other segments of the extent whose chunks are not LOST, silent ones too. */
+    private int leftCount;
+    /** The segment itself may still be on its chunk. */
+    private boolean mayBeThere;
     /** Sources that are read, each of which gives a slot; the best ranked ones. */
     private int readCount;
     /** A shard that is moved off a living chunk is read there: the others hold other shards. */
@@ -75,6 +89,8 @@ public final class RepositionItem extends ReservationItem {
         paths = tables.nodeHealth;
         nodes = tables.nodes;
         domains = tables.domains;
+        ems = tables.ems;
+        troubles = tables.troubles;
         this.nominalSize = nominalSize;
         this.slots = slots;
     }
@@ -89,6 +105,7 @@ public final class RepositionItem extends ReservationItem {
         destination = RowTable.NONE;
         number = 0;
         sourceCount = 0;
+        leftCount = 0;
         final long wantedBytes = item.segmentBytes();
         final int replaceId = (int) item.replace();
         final int preferId = (int) item.prefer();
@@ -124,6 +141,7 @@ public final class RepositionItem extends ReservationItem {
             refuse(ResultCode.CONFLICT, Reason.UNKNOWN_ZONE);
         }
         final boolean isMove = kind == RepositionKind.MIGRATE;
+        mayBeThere = replace != RowTable.NONE && !isLost(replace) && (isMove || !isAlive(replace));
         if (replace != RowTable.NONE) {
             request.exclude(replace);
             if (isMove) {
@@ -137,7 +155,8 @@ public final class RepositionItem extends ReservationItem {
         if (sourceCount > sourcesLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, sourcesLeft, sourceCount);
         }
-        readCount = isShardThere || data == 0 ? Math.min(1, sourceCount) : Math.min(data, sourceCount);
+        neededCount = isShardThere || data == 0 ? 1 : data;
+        readCount = Math.min(neededCount, sourceCount);
         decodeExcluded(item.exclude(), replace);
         prefer(preferId);
     }
@@ -156,6 +175,7 @@ public final class RepositionItem extends ReservationItem {
                 refuse(ResultCode.MALFORMED, Reason.DUPLICATE_ROW, 0, Integer.toUnsignedLong(id));
             } else if (chunk != replace) {
                 request.addExisting(chunk);
+                leftCount += isLost(chunk) ? 0 : 1;
                 if (!isShardThere) {
                     addSource(chunk);
                 }
@@ -165,6 +185,7 @@ public final class RepositionItem extends ReservationItem {
                 }
             } else {
                 // It has what is to be rebuilt.
+                mayBeThere = !isLost(chunk);
                 request.formerPlace(RowTable.NONE);
             }
         }
@@ -193,7 +214,9 @@ public final class RepositionItem extends ReservationItem {
             return;
         }
         grant.begin(request.pool(), spaceClass, segmentBytes);
-        if (sourceCount == 0) {
+        if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
+            refuseForSources(em, timestampMs);
+        } else if (sourceCount == 0) {
             refuse(ResultCode.NO_SOURCE, Reason.NONE);
         } else if (!grant.hasRowsFor(1) || (takesSlots && !slots.hasRoom())) {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
@@ -202,6 +225,22 @@ public final class RepositionItem extends ReservationItem {
             awaitSources(em);
         } else {
             place(em, version, timestampMs);
+        }
+    }
+
+    /** Silent chunks may be back in a moment: data counts as lost only where they would not be enough. */
+    private void refuseForSources(final int em, final long timestampMs) {
+        if (mayBeThere || leftCount >= neededCount) {
+            refuse(ResultCode.NO_SOURCE, Reason.SOURCES_SILENT, neededCount, sourceCount);
+            return;
+        }
+        refuse(ResultCode.NO_SOURCE, Reason.SOURCES_LOST, neededCount, leftCount);
+        // Not every extent manager counts these in its heartbeats.
+        if (ems.missing(em, Missing.UNRECOVERABLE) == 0) {
+            final Trouble trouble = troubles.note(TroubleKind.DATA_LOST, ems.id(em), timestampMs);
+            trouble.reason = Reason.SOURCES_LOST;
+            trouble.expected = neededCount;
+            trouble.found = leftCount;
         }
     }
 
@@ -281,7 +320,7 @@ public final class RepositionItem extends ReservationItem {
                 .source(granted ? chunks.id(sources[0]) : 0)
                 .destination(granted ? chunks.id(destination) : 0);
         funnel.encode(target.funnel());
-        target.result(result()).reposition(number);
+        target.result(result()).reposition(number).reason(reason());
         final ReserveForRepositionReplyEncoder.ItemsEncoder.RankedEncoder ranked = target.rankedCount(rankedSources());
         for (int i = 0; i < rankedSources(); i++) {
             ranked.next().chunk(chunks.id(sources[i]));
@@ -302,6 +341,10 @@ public final class RepositionItem extends ReservationItem {
     private boolean isAlive(final int chunk) {
         final int health = chunks.health(chunk);
         return health == Health.HEALTHY.value() || health == Health.WARNING.value();
+    }
+
+    private boolean isLost(final int chunk) {
+        return chunks.health(chunk) == Health.LOST.value();
     }
 
     /** Insertion sort of a handful of sources by rank; equals keep the order of the request. */

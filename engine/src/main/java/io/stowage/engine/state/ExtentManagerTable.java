@@ -15,7 +15,8 @@ import io.stowage.engine.table.TableMemory;
  *   48 reported bytes   56 pending bytes               64 newest session
  *   72 + slot * 48: version (0: free; negative: of an incarnation before), since ms, bytes, rx bytes, segments | rows, first reservation + 1
  *  from level 2 of the rules on: 456 first reposition + 1                       460 first quota + 1
- *  464 segments that it misses: at risk | one left | more left | waiting for a slot | for space | zeros       488 slots needed
+ *  464 segments that it misses: at risk | one left | more left | waiting for a slot | for space | unrecoverable (level 3)       488 slots needed
+ *  from level 3 on: 496 last seen, ms without Stowage's pauses                  504 number of its newest reposition that expired
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -43,7 +44,9 @@ public final class ExtentManagerTable extends RowTable {
     private static final int FIRST_QUOTA = FIRST_REPOSITION + Integer.BYTES;
     private static final int MISSING = FIRST_QUOTA + Integer.BYTES;
     private static final int SLOTS_NEEDED = MISSING + 3 * Long.BYTES;
-    private static final int[] ROW_LENGTHS = {FIRST_REPOSITION, SLOTS_NEEDED + Long.BYTES};
+    private static final int ALIVE_AT = SLOTS_NEEDED + Long.BYTES;
+    private static final int EXPIRED_REPOSITION = ALIVE_AT + Long.BYTES;
+    private static final int[] ROW_LENGTHS = {FIRST_REPOSITION, ALIVE_AT, EXPIRED_REPOSITION + Long.BYTES};
 
     private final LongIndex byId;
 
@@ -137,7 +140,9 @@ public final class ExtentManagerTable extends RowTable {
         /** Of all these waiting for a slot. */
         FOR_SLOT,
         /** Of all these refused for another reason. */
-        FOR_SPACE
+        FOR_SPACE,
+        /** With too few sources left to be rebuilt. */
+        UNRECOVERABLE
     }
 
     /** Segments that an extent manager misses. */
@@ -157,6 +162,24 @@ public final class ExtentManagerTable extends RowTable {
 
     public void slotsNeeded(final int row, final long slots) {
         buffer.putLong(offset(row) + SLOTS_NEEDED, slots);
+    }
+
+    /** Time of its last command, by the clock without Stowage's own pauses. */
+    public long aliveAtMs(final int row) {
+        return buffer.getLong(offset(row) + ALIVE_AT);
+    }
+
+    public void aliveAtMs(final int row, final long activeMs) {
+        buffer.putLong(offset(row) + ALIVE_AT, activeMs);
+    }
+
+    /** Number of the newest reposition whose slots were taken back because it was silent; 0: none. */
+    public long expiredReposition(final int row) {
+        return buffer.getLong(offset(row) + EXPIRED_REPOSITION);
+    }
+
+    public void expiredReposition(final int row, final long number) {
+        buffer.putLong(offset(row) + EXPIRED_REPOSITION, number);
     }
 
     /** What its software can do: bits. */

@@ -53,7 +53,11 @@ public enum Setting {
     /** Share of the nodes that may be isolated for a poor network, parts per million. */
     SUBHEALTH_SHARE_PPM(ConfigKey.SUBHEALTH_SHARE_PPM, 20_000, 0, 1_000_000, RulesLevel.V0_2),
     /** Share of a pool that new data leaves for a rebuild at most, parts per million; 0: a tenth where a chunk may be lost, any share for what is larger. */
-    REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, RulesLevel.V0_3);
+    REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, RulesLevel.V0_3),
+    /** Silence after which an extent manager must stop what holds slots, milliseconds. */
+    EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, RulesLevel.V0_3),
+    /** The longest that a copy runs on after that, milliseconds. */
+    COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, RulesLevel.V0_3);
 
     private static final Setting[] BY_CODE = byCode();
 

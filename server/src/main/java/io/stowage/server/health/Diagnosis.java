@@ -47,6 +47,7 @@ public record Diagnosis(List<Finding> findings) {
                     List.of()));
         }
         addTroubles(findings, seen);
+        RecoveryFindings.add(findings, seen);
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {

@@ -83,6 +83,16 @@ public enum HealthCode {
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",
             "add chunks, or bring back those that are silent; 'stowage em slots' shows who waits",
             Level.WARN),
+    /** Segments without enough sources. */
+    DATA_LOST(
+            "Extents have too few segments left to be rebuilt: no replica, or fewer than k shards, on chunks that are not LOST.",
+            "bring back the LOST chunks with their disks, and remove none of them; else restore the volumes from a backup. The extent manager knows which ones",
+            Level.ERROR),
+    /** Poor nodes that are needed. */
+    NODE_POOR(
+            "Nodes have a poor network, and still get new data: without them extents would be refused or spread less, or more than half of a rack be isolated.",
+            "see to their cards and cables; 'stowage chunk peers CHUNK' shows the paths",
+            Level.WARN),
     /** A poor network between the nodes. */
     NETWORK_POOR(
             "More nodes have a poor network than may be isolated: it is the network between them.",

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param members      as they answer themselves; none of a server that stands alone.
  * @param steering     with what the network is like.
  * @param recovery     of each extent manager.
+ * @param obstacles    extent managers that have lost data, or are silent.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 public record Observation(
@@ -35,6 +37,7 @@ public record Observation(
         List<MemberAnswer> members,
         SteeringStatus steering,
         List<RecoveryRow> recovery,
+        List<ObstacleRow> obstacles,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
     public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
@@ -59,6 +62,7 @@ public record Observation(
                 members,
                 state.steering(),
                 state.recovery(),
+                state.obstacles(),
                 isWell ? Fleet.NONE : Fleet.of(state));
     }
 
@@ -77,6 +81,7 @@ public record Observation(
                         members,
                         steering,
                         recovery,
+                        obstacles,
                         Fleet.of(state));
     }
 }

@@ -36,7 +36,7 @@ public final class SlotModel {
                 .removeIf(each -> each.em == em && (below == 0 || each.version < below));
     }
 
-    /** An extent manager is gone. */
+    /** An extent manager is gone, or was silent for too long. */
     public void forget(final int em) {
         running.values().removeIf(each -> each.em == em);
     }

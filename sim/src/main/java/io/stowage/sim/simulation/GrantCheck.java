@@ -2,6 +2,7 @@ package io.stowage.sim.simulation;
 
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
@@ -152,14 +153,17 @@ final class GrantCheck {
         final boolean recovers = request.kind() == RepositionKind.RECOVER;
         final ReserveForRepositionReplyDecoder.ItemsDecoder replies = granted.items();
         for (final ReserveForRepositionDecoder.ItemsDecoder item : request.items()) {
+            final int replaced = (int) item.replace();
             final Wanted wanted = Wanted.of(item, recovers, chunks);
             replies.next();
             final Request asked = wanted.request(replies.segmentBytes(), 0);
             final ResultCode result = replies.result();
             final int destination = (int) replies.destination();
             final long number = replies.reposition();
+            final Reason reason = replies.reason();
             final List<Integer> ranked = new ArrayList<>();
             replies.ranked().forEach(each -> ranked.add((int) each.chunk()));
+            SourceCheck.check(wanted, recovers, replaced, result, reason, ranked, chunks);
             switch (result) {
                 case OK -> {
                     onExtent(em, version, wanted, asked, List.of(destination), chunks);

@@ -36,6 +36,8 @@ final class Operator {
     void configure() {
         config("CHUNK_SESSION_TIMEOUT_MS", 4_000);
         config("RECOVER_DELAY_MS", 9_000);
+        config("EM_SESSION_TIMEOUT_MS", 3_000);
+        config("COPY_DEADLINE_MS", 1_000);
         config("MASS_FAILURE_SHARE_PPM", 300_000);
         config("REPOSITION_LIMIT_PER_CHUNK", 4);
         config("SINK_LIMIT_PER_CHUNK", COMMANDS);

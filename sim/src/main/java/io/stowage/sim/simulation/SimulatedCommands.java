@@ -104,6 +104,18 @@ final class SimulatedCommands {
         protocol.wantSlots(slots.kind, slots.chunk, waiting[i]);
     }
 
+    /** All that run are broken off. */
+    void stop(final ExtentProtocol protocol) {
+        for (int i = 0; i < running.length; i++) {
+            for (; running[i] > 0; running[i]--) {
+                if (!world.makes(Mistake.FORGOTTEN_COMMANDS)) {
+                    protocol.releaseSlot(SHARED.get(i).kind, SHARED.get(i).chunk);
+                }
+            }
+            unknown[i] = 0;
+        }
+    }
+
     boolean isIdle() {
         for (final int each : running) {
             if (each > 0) {

@@ -13,7 +13,9 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,16 @@ final class SimulatedExtentManager implements ExtentListener {
     private final SimulatedCommands commands;
     private final ReserveRequest request = new ReserveRequest();
     private final RepositionRequest reposition = new RepositionRequest();
+
+    /** Numbers of copies that it was told to stop. */
+    private final Set<Long> toStop = new HashSet<>();
+
+    /** Its clock cannot tell when its slots expire: it has not been connected since it started, or since that clock jumped back. */
+    private boolean isUntimed = true;
+
+    /** Its slots expired while it could not know. */
+    private boolean isOverdue;
+
     private long incarnation;
     private Voice voice;
     private ExtentProtocol protocol;
@@ -193,6 +205,7 @@ final class SimulatedExtentManager implements ExtentListener {
     /** Its clock jumps. */
     void skew(final long millis) {
         skewNs += millis * NS_PER_MS;
+        isUntimed |= millis < 0;
     }
 
     private long localNs() {
@@ -201,6 +214,7 @@ final class SimulatedExtentManager implements ExtentListener {
 
     private void startAnew() {
         open.endAll();
+        isUntimed = true;
         lostChunk = NO_CHUNK;
         table.belongsToEarlierIncarnation();
         voice = new Voice(this);
@@ -222,6 +236,19 @@ final class SimulatedExtentManager implements ExtentListener {
         table.forgotten();
         open.forgotten();
         commands.forgotten();
+    }
+
+    /** The engine took its slots back. */
+    void onExpired() {
+        if (isUntimed) {
+            isOverdue = true;
+            commands.forgotten();
+        }
+    }
+
+    /** Whether the engine must count the slots of a copy that runs. */
+    boolean mustHoldSlots(final Segment copy) {
+        return !isOverdue && !toStop.contains(copy.reposition());
     }
 
     /** The engine knows it again. */
@@ -297,6 +324,23 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     @Override
+    public void onReady(final long version) {
+        isUntimed = false;
+        isOverdue = false;
+    }
+
+    @Override
+    public void onStopReposition(final long number) {
+        toStop.add(number);
+        world.seen.add(isOverdue ? "copy stopped on return" : "copy stopped");
+    }
+
+    @Override
+    public void onStopCommands() {
+        commands.stop(protocol);
+    }
+
+    @Override
     public void onUnknown(final long correlationId) {
         open.end(correlationId);
         world.seen.add("outcome unknown");
@@ -340,6 +384,14 @@ final class SimulatedExtentManager implements ExtentListener {
     private void work() {
         if (open.oldestDeferred() != 0 && (world.isCalm() || world.chance(150))) {
             decide(open.oldestDeferred());
+        }
+        for (final Segment copy : toStop.isEmpty() ? List.<Segment>of() : List.copyOf(table.segments())) {
+            if (toStop.contains(copy.reposition())) {
+                changes.drop(copy, localNs());
+            }
+        }
+        if (open.oldestDeferred() == 0) {
+            toStop.clear();
         }
         if (lostChunk != NO_CHUNK) {
             final int gone = lostChunk;

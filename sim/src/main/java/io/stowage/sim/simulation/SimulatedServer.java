@@ -23,6 +23,7 @@ import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.sim.log.LogEntry;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,8 @@ final class SimulatedServer implements AutoCloseable {
     private final World world;
     private final Network network;
     private final Observer observer;
+    private final ExpiryCheck expiry = new ExpiryCheck();
+    private final List<Integer> expired = new ArrayList<>();
     private Twin twin;
     private final FenceCheck fences = new FenceCheck();
     private final MemberListCheck memberLists = new MemberListCheck();
@@ -127,6 +130,13 @@ final class SimulatedServer implements AutoCloseable {
 
     EngineView view() {
         return view;
+    }
+
+    /** Extent managers whose slots were taken back since this was last asked. */
+    List<Integer> takeExpired() {
+        final List<Integer> taken = List.copyOf(expired);
+        expired.clear();
+        return taken;
     }
 
     Twin twin() {
@@ -442,7 +452,13 @@ final class SimulatedServer implements AutoCloseable {
         journal.append(position, world.timestampMs(), sessionId, entry);
         reply = null;
         engine.speculate(); // as a server does that has time; a replay never does
+        expiry.before(engine, frame);
         engine.onEntry(position, world.timestampMs(), sessionId, entry, 0, frame.length, sink);
+        for (final int em : expiry.after(engine, twin.model().settings(), world.timestampMs(), frame, reply)) {
+            twin.grantCheck().slots().forget(em);
+            expired.add(em);
+            world.seen.add("slots expired");
+        }
     }
 
     private byte[] answered() {

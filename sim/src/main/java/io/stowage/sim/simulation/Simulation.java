@@ -148,6 +148,7 @@ public final class Simulation implements AutoCloseable {
 
     private void turn() {
         server.poll();
+        server.takeExpired().forEach(em -> ems.get(em - 1).onExpired());
         deliver();
         fleet.chunks().forEach(SimulatedChunk::poll);
         ems.forEach(SimulatedExtentManager::poll);

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * No extent manager ever runs a copy for which the engine does not count a slot at each end (S4). Held copy by copy, for the sums of all hide nearly every fault.
+ * One that was silent for too long must have been told to stop by then, or be told as soon as it is back.
  */
 final class SlotCheck {
     /** A reposition as the engine counts it. */
@@ -22,7 +23,7 @@ final class SlotCheck {
         final Map<Long, Held> held = held(engine);
         for (final SimulatedExtentManager em : ems) {
             for (final Segment segment : em.table()) {
-                if (segment.reposition() != 0) {
+                if (segment.reposition() != 0 && em.mustHoldSlots(segment)) {
                     requireHeld(em.id(), segment, held.get(segment.reposition()));
                 }
             }

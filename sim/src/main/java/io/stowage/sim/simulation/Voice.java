@@ -32,6 +32,21 @@ final class Voice implements ExtentListener {
     }
 
     @Override
+    public void onStopReposition(final long number) {
+        listener.onStopReposition(number);
+    }
+
+    @Override
+    public void onStopCommands() {
+        listener.onStopCommands();
+    }
+
+    @Override
+    public void onReady(final long version) {
+        listener.onReady(version);
+    }
+
+    @Override
     public void onDeltaFailed(final ResultCode result, final Reason reason, final long expected, final long found) {
         listener.onDeltaFailed(result, reason, expected, found);
     }

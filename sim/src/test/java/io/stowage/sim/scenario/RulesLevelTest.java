@@ -43,6 +43,28 @@ class RulesLevelTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "too-few-sources.jsonl, '\"expected\":4'",
+        "limit-zero.jsonl, '\"elevates\":0'",
+        "poor-node-needed.jsonl, '\"isolation\":\"NONE\"'"
+    })
+    void shouldRecoverAsVersion02AtItsLevel(final String file, final String firstDifference) throws IOException {
+        final List<String> lines = Files.readAllLines(SCENARIOS.resolve(file));
+        final String differing = lines.stream()
+                .filter(line -> line.contains(firstDifference))
+                .findFirst()
+                .orElseThrow();
+        try (EngineTarget target = new EngineTarget(Limits.small(), true, RulesLevel.V0_2)) {
+            final ScenarioRunner runner = new ScenarioRunner(target);
+            for (final String line : lines.subList(0, lines.indexOf(differing))) {
+                runner.runLine(line);
+            }
+
+            assertThatThrownBy(() -> runner.runLine(differing)).hasMessageContaining("found");
+        }
+    }
+
     /**
      * What version 0.2's simulator gave its engine in 500 steps, with many refusals for the rebuild headroom. Zipped: the state hash at the end, then each entry's position, time,
      * session, length and frame.

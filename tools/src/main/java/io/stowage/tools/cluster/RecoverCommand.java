@@ -20,7 +20,8 @@ public final class RecoverCommand extends Group {
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
-            return Recovery.of(operator, operator.chunks(), operator.recovery(), operator.steering())
+            return Recovery.of(
+                            operator, operator.chunks(), operator.recovery(), operator.obstacles(), operator.steering())
                     .page();
         }
     }

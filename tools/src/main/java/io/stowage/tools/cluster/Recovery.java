@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.ConfigKey;
@@ -18,10 +19,11 @@ import java.util.function.ToLongFunction;
  * How far the recovery of a cluster is.
  *
  * @param ems      what each extent manager misses.
+ * @param obstacles extent managers that have lost data, or are silent.
  * @param steering with what runs.
  * @param slots    that all living chunks have.
  */
-record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long held) {
+record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStatus steering, long slots, long held) {
     /** Beyond the bound that all slots set where none is ever idle: what it took in the worst of the scenarios that are measured. */
     private static final double WORST = 1.2;
 
@@ -30,6 +32,7 @@ record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long
             final BlockingOperator operator,
             final List<ChunkRow> chunks,
             final List<RecoveryRow> ems,
+            final List<ObstacleRow> obstacles,
             final SteeringStatus steering) {
         final List<Integer> alive = chunks.stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY)
@@ -43,6 +46,7 @@ record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long
                 .value();
         return new Recovery(
                 ems,
+                obstacles,
                 steering,
                 alive.size() * limit,
                 alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
@@ -78,19 +82,44 @@ record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long
     Page page() {
         return Page.of(
                 Json.object(
-                        "missing", missing(),
-                        "missingAtRisk", sum(RecoveryRow::missingAtRisk),
-                        "missingOneLeft", sum(RecoveryRow::missingOneLeft),
-                        "missingMoreLeft", sum(RecoveryRow::missingMoreLeft),
-                        "running", steering.repositions(),
-                        "repositionMs", steering.repositionMs(),
-                        "slots", slots,
-                        "slotsHeld", held,
-                        "slotsNeeded", sum(RecoveryRow::slotsNeeded),
-                        "waitingForSlot", sum(RecoveryRow::waitingForSlot),
-                        "waitingForSpace", sum(RecoveryRow::waitingForSpace),
-                        "leastMs", leastMs(),
-                        "mostMs", mostMs()),
+                        "missing",
+                        missing(),
+                        "missingAtRisk",
+                        sum(RecoveryRow::missingAtRisk),
+                        "missingOneLeft",
+                        sum(RecoveryRow::missingOneLeft),
+                        "missingMoreLeft",
+                        sum(RecoveryRow::missingMoreLeft),
+                        "running",
+                        steering.repositions(),
+                        "repositionMs",
+                        steering.repositionMs(),
+                        "slots",
+                        slots,
+                        "slotsHeld",
+                        held,
+                        "slotsNeeded",
+                        sum(RecoveryRow::slotsNeeded),
+                        "waitingForSlot",
+                        sum(RecoveryRow::waitingForSlot),
+                        "waitingForSpace",
+                        sum(RecoveryRow::waitingForSpace),
+                        "leastMs",
+                        leastMs(),
+                        "mostMs",
+                        mostMs(),
+                        "unrecoverable",
+                        unrecoverable(),
+                        "silentEms",
+                        silent().stream()
+                                .map(row -> Json.object(
+                                        "em",
+                                        row.em(),
+                                        "silentMs",
+                                        row.silentMs(),
+                                        "slotsBackInMs",
+                                        row.slotsBackInMs()))
+                                .toList()),
                 text());
     }
 
@@ -105,10 +134,51 @@ record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long
                     + Text.count(sum(RecoveryRow::waitingForSpace))
                     + " for space, a separate domain or a chunk to read from");
         }
+        if (unrecoverable() > 0) {
+            lines.add("lost      " + Text.count(unrecoverable(), "segment")
+                    + " cannot be rebuilt from what is left, unless LOST chunks come back");
+        }
+        silent().forEach(row -> lines.add("silent    extent manager " + row.em() + ", for "
+                + Text.duration(row.silentMs()) + ": " + whatItHoldsUp(row)));
         if (missing() > 0) {
             lines.add("time left " + timeLeft());
         }
         return String.join("\n", lines);
+    }
+
+    private long unrecoverable() {
+        return obstacles.stream().mapToLong(ObstacleRow::unrecoverable).sum();
+    }
+
+    /** Silent extent managers that hold something up: others, or their own segments. */
+    private List<ObstacleRow> silent() {
+        return obstacles.stream()
+                .filter(row -> row.silentMs() > 0 && (row.slotsBackInMs() != 0 || of(row, RecoveryRow::missing) > 0))
+                .toList();
+    }
+
+    private long of(final ObstacleRow obstacle, final ToLongFunction<RecoveryRow> figure) {
+        return ems.stream()
+                .filter(row -> row.em() == obstacle.em())
+                .mapToLong(figure)
+                .sum();
+    }
+
+    private String whatItHoldsUp(final ObstacleRow row) {
+        final List<String> parts = new ArrayList<>();
+        if (row.slotsBackInMs() != 0) {
+            final long repositions = of(row, RecoveryRow::repositions);
+            parts.add("the slots of its "
+                    + (repositions == 0 ? "sinks and elevates" : Text.count(repositions, "reposition")) + " come back "
+                    + (row.slotsBackInMs() < 0
+                            ? "only with it, with level 3 of the rules, or by 'stowage em remove " + row.em()
+                                    + "' if it is gone for good"
+                            : "in " + Text.duration(row.slotsBackInMs())));
+        }
+        if (of(row, RecoveryRow::missing) > 0) {
+            parts.add("nobody rebuilds its " + Text.count(of(row, RecoveryRow::missing), "missing segment"));
+        }
+        return String.join("; ", parts);
     }
 
     private String missingByRedundancy() {
@@ -126,8 +196,14 @@ record Recovery(List<RecoveryRow> ems, SteeringStatus steering, long slots, long
     }
 
     private String timeLeft() {
-        if (sum(RecoveryRow::waitingForSpace) == missing()) {
+        if (sum(RecoveryRow::waitingForSpace) >= missing()) {
             return "without end: all of them wait for space, a separate domain or a chunk to read from";
+        }
+        if (slots == 0) {
+            return "without end: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
+        }
+        if (silent().stream().anyMatch(row -> of(row, RecoveryRow::missing) > 0)) {
+            return "not known while an extent manager is silent";
         }
         return steering.repositionMs() == 0
                 ? "not known before the first reposition has ended"

@@ -29,6 +29,7 @@ final class RefusalWords {
         final Asked asked = item.asked();
         return switch (item.reason()) {
             case REBUILD_HEADROOM -> headroom(item);
+            case SOURCES_SILENT, SOURCES_LOST -> tooFewSources(item);
             case UNKNOWN_POOL ->
                 List.of("there is no pool " + asked.pool() + "; the pools are " + Words.list(explanation.pools()));
             case UNKNOWN_ZONE ->
@@ -70,6 +71,16 @@ final class RefusalWords {
                     default -> missing(explanation, item);
                 };
         };
+    }
+
+    private static List<String> tooFewSources(final Item item) {
+        final String needed = Text.count(item.expected(), "segment") + " must be read, and ";
+        return List.of(
+                item.reason() == Reason.SOURCES_LOST
+                        ? needed + "the extent has " + item.found()
+                                + " left: its data is lost, unless a LOST chunk comes back"
+                        : needed + "the extent has " + item.found()
+                                + " on chunks that keep alive; bring the silent ones back");
     }
 
     private static List<String> noSource(final Item item) {

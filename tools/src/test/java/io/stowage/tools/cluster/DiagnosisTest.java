@@ -8,6 +8,7 @@ import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
@@ -50,6 +51,7 @@ class DiagnosisTest {
         private List<MemberAnswer> members = List.of();
         private SteeringStatus steering = STEERING;
         private List<RecoveryRow> recovery = List.of();
+        private List<ObstacleRow> obstacles = List.of();
         private Fleet fleet = Fleet.NONE;
 
         private Diagnosis diagnosis() {
@@ -64,6 +66,7 @@ class DiagnosisTest {
                     members,
                     steering,
                     recovery,
+                    obstacles,
                     fleet));
         }
     }
@@ -247,6 +250,28 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::code)
                 .containsExactly(HealthCode.SEGMENT_MISSING, HealthCode.RECOVERY_STUCK);
+    }
+
+    @Test
+    void shouldSayThatDataIsLost() {
+        seen.obstacles = List.of(new ObstacleRow(2, 3, 0, 0), new ObstacleRow(4, 0, 60_000, 0));
+        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
+        assertThat(seen.diagnosis().findings())
+                .extracting(Finding::text)
+                .containsExactly("DATA_LOST: data is lost: 3 segments cannot be rebuilt from what is left");
+
+        // one that does not count is known by a refusal
+        seen.troubles = List.of(new TroubleRow(TroubleKind.DATA_LOST, 5, Reason.SOURCES_LOST, 4, 3, "", 0, ""));
+        assertThat(seen.diagnosis().findings())
+                .extracting(Finding::text)
+                .containsExactly("DATA_LOST: data is lost: at least 4 segments cannot be rebuilt from what is left");
+    }
+
+    @Test
+    void shouldTellOfAPoorNodeThatIsNotIsolated() {
+        seen.troubles = List.of(new TroubleRow(TroubleKind.NODE_NEEDED, 5, Reason.NONE, 0, 0, "", 0, ""));
+
+        assertThat(seen.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.NODE_POOR);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.tools.output.Look;
@@ -19,6 +20,7 @@ class RecoveryTest {
                 List.of(
                         new RecoveryRow(1, 50, 3, 900, 0, 800, 0, 1_806, 0, 0),
                         new RecoveryRow(2, 30, 0, 97, 0, 60, 7, 194, 0, 0)),
+                List.of(),
                 RUNNING,
                 200,
                 160);
@@ -33,14 +35,43 @@ class RecoveryTest {
     @Test
     void shouldNotPromiseAnEndWhereNothingCanBegin() {
         final Recovery recovery =
-                new Recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 0, 5, 10, 0, 0)), RUNNING, 200, 0);
+                new Recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 0, 5, 10, 0, 0)), List.of(), RUNNING, 200, 0);
 
         assertThat(recovery.page().text(Look.PLAIN)).contains("time left without end");
     }
 
     @Test
+    void shouldNameASilentExtentManagerAndWhatIsLost() {
+        final Recovery recovery = new Recovery(
+                List.of(
+                        new RecoveryRow(1, 4, 0, 40, 0, 36, 0, 80, 0, 0),
+                        new RecoveryRow(2, 0, 3, 0, 0, 1, 2, 6, 0, 0)),
+                List.of(
+                        new ObstacleRow(1, 0, 50_000, 100_000),
+                        new ObstacleRow(2, 2, 0, 0),
+                        new ObstacleRow(3, 0, 90_000, 0)),
+                RUNNING,
+                8,
+                8);
+
+        assertThat(recovery.page().text(Look.PLAIN)).endsWith("""
+                        lost      2 segments cannot be rebuilt from what is left, unless LOST chunks come back
+                        silent    extent manager 1, for 50 s: the slots of its 4 repositions come back in 1 min 40 s; nobody rebuilds its 40 missing segments
+                        time left not known while an extent manager is silent""");
+    }
+
+    @Test
+    void shouldNotPromiseAnEndWithoutSlots() {
+        final Recovery recovery =
+                new Recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 5, 0, 10, 0, 0)), List.of(), RUNNING, 0, 0);
+
+        assertThat(recovery.page().text(Look.PLAIN)).contains("time left without end: REPOSITION_LIMIT_PER_CHUNK is 0");
+    }
+
+    @Test
     void shouldSayThatNothingIsMissing() {
-        final Recovery recovery = new Recovery(List.of(), new SteeringStatus(0, 0, 0, 0, 0, 0, 0, 0), 200, 0);
+        final Recovery recovery =
+                new Recovery(List.of(), List.of(), new SteeringStatus(0, 0, 0, 0, 0, 0, 0, 0), 200, 0);
 
         assertThat(recovery.page().text(Look.PLAIN))
                 .isEqualTo("missing   nothing\nrunning   0 repositions; 0 of 200 slots taken");

@@ -38,10 +38,11 @@ class TopPageTest {
                     List.of(),
                     STEERING,
                     List.of(),
+                    List.of(),
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),
-            new Recovery(List.of(), STEERING, 0, 0));
+            new Recovery(List.of(), List.of(), STEERING, 0, 0));
 
     @Test
     void shouldFitAScreenHoweverManyChunksThereAre() {

@@ -1,0 +1,84 @@
+package io.stowage.client.space;
+
+import static io.stowage.client.space.EmHarness.MIB;
+import static io.stowage.client.space.EmHarness.SECOND_NS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.EmHeartbeatDecoder;
+import io.stowage.codecs.MigrateStrategy;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.Tier;
+import org.junit.jupiter.api.Test;
+
+/** An extent manager is told to stop its copies before their slots go to others, or as soon as it can know. */
+class SlotLeaseTest {
+    private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    private static final long TIMEOUT_MS = 30_000;
+
+    private final EmHarness em = new EmHarness();
+
+    private long copy(final long timeoutMs) {
+        em.server.expireSlots(timeoutMs, 0);
+        em.ready();
+        em.pass(100 * SECOND_NS);
+        em.protocol.repositions().add(Reposition.recover(THICK, 99).sources(1));
+        em.protocol.poll(em.nowNs);
+        em.deliver(em.server.repositionReserved(
+                em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID).correlationId(), MIB, 5));
+        em.listener.take();
+        return em.server.lastReposition();
+    }
+
+    @Test
+    void shouldStopWhatRunsAfterTheSessionTimeWithoutAnAnswer() {
+        final long number = copy(TIMEOUT_MS);
+        em.protocol.preloadCommands(CommandKind.ELEVATE, 0, 1);
+        em.protocol.onDisconnected();
+
+        em.pass(30 * SECOND_NS);
+        assertThat(em.listener.take()).isEmpty();
+        em.pass(1);
+        assertThat(em.listener.take()).containsExactly("stop " + number, "stop commands");
+
+        // the server's word is no news then
+        em.server.expireSlots(TIMEOUT_MS, number);
+        em.reconnect(1);
+        assertThat(em.listener.take()).noneMatch(heard -> heard.startsWith("stop"));
+    }
+
+    @Test
+    void shouldStopWhatExpiredWhileItsClockStoodStill() {
+        final long number = copy(TIMEOUT_MS);
+
+        em.server.expireSlots(TIMEOUT_MS, number);
+        em.reconnect(1);
+
+        assertThat(em.listener.take()).contains("stop " + number);
+    }
+
+    @Test
+    void shouldKeepItsSlotsThoughTheApplicationWantsNoHeartbeats() {
+        copy(TIMEOUT_MS);
+
+        for (int i = 0; i < 10; i++) {
+            em.pass(10 * SECOND_NS);
+            em.deliver(em.server.heartbeat(
+                    em.sent.take(EmHeartbeatDecoder.TEMPLATE_ID).correlationId(), 1, MigrateStrategy.LOW, false));
+        }
+
+        assertThat(em.listener.take()).noneMatch(heard -> heard.startsWith("stop"));
+    }
+
+    @Test
+    void shouldStopNothingWhereTheServerTakesNoSlotsBack() {
+        copy(0);
+
+        em.pass(3_600 * SECOND_NS);
+
+        assertThat(em.listener.take()).isEmpty();
+        assertThat(em.sent.isEmpty()).isTrue();
+    }
+}

@@ -1,0 +1,103 @@
+package io.stowage.engine.chunk;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/**
+ * Which nodes may not be missing from placement. A node is needed where, without it, the widest extents of a pool would find fewer nodes, bricks, racks or zones than they
+ * have segments, and fewer than with it. A slow node is better than writes that are refused, or two copies in one rack.
+ */
+final class NeededNodes {
+    /** Where a pool has no extents yet. */
+    private static final int USUAL_WIDTH = 3;
+
+    private static final int TIERS = 2;
+    private static final int NODE = 0;
+    private static final int BRICK = 1;
+    private static final int RACK = 2;
+    private static final int ZONE = 3;
+
+    private final ChunkTable chunks;
+    private final NodeTable nodes;
+    private final ExtentWidthTable widths;
+    private final int[] places = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
+
+    NeededNodes(final Tables tables) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        widths = tables.extentWidths;
+    }
+
+    /** Whether a node is needed, be it isolated for its network now or not. */
+    boolean isNeeded(final int node) {
+        for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
+            for (int tier = 0; tier < TIERS; tier++) {
+                if (takesSegments(chunk, tier, ChunkTable.NETWORK_BIT) && isNeeded(node, chunks.pool(chunk), tier)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isNeeded(final int node, final int pool, final int tier) {
+        final long inUse = widths.inUse(pool, tier);
+        final int widest = inUse == 0 ? USUAL_WIDTH : Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse);
+        for (int level = NODE; level <= ZONE; level++) {
+            if (!hasSubstitute(node, pool, tier, level, widest)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether another node of its place takes segments, or enough other places do. */
+    private boolean hasSubstitute(final int node, final int pool, final int tier, final int level, final int widest) {
+        int count = 0;
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (takesSegments(chunk, tier, 0) && chunks.pool(chunk) == pool && chunks.node(chunk) != node) {
+                final int place = placeOf(chunks.node(chunk), level);
+                if (!isAmong(place, count)) {
+                    places[count++] = place;
+                }
+                if (place == placeOf(node, level) || count >= widest) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isAmong(final int place, final int count) {
+        for (int i = 0; i < count; i++) {
+            if (places[i] == place) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int placeOf(final int node, final int level) {
+        return switch (level) {
+            case NODE -> node;
+            // A node without a brick is one of its own.
+            case BRICK -> nodes.brick(node) == RowTable.NONE ? ~node : nodes.brick(node);
+            case RACK -> nodes.rack(node);
+            default -> nodes.zone(node);
+        };
+    }
+
+    private boolean takesSegments(final int chunk, final int tier, final int ignoredIsolation) {
+        return chunks.isUsed(chunk)
+                && chunks.adminState(chunk) == AdminState.IN_USE.value()
+                && chunks.health(chunk) == Health.HEALTHY.value()
+                && (chunks.isolation(chunk) & ~ignoredIsolation) == 0
+                && chunks.offers(chunk, tier);
+    }
+}

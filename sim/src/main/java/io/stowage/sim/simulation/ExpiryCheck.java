@@ -1,0 +1,108 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.CommandHeaderDecoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ConnectEmDecoder;
+import io.stowage.codecs.EmHeartbeatDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.TickDecoder;
+import io.stowage.engine.Engine;
+import io.stowage.model.space.Settings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots of a silent extent manager come back after its session time and the deadline of a copy (S4): not before, and not much later. Two naive clocks bound the
+ * engine's: one counts all time that passes, the other only that between ticks without a pause.
+ */
+final class ExpiryCheck {
+    private static final int FIRST_OF_EXTENT_MANAGERS = 50;
+    private static final int LAST_OF_EXTENT_MANAGERS = 79;
+
+    /** All time since a connect or heartbeat was taken. */
+    private final Map<Integer, Long> mostSilentMs = new HashMap<>();
+
+    /** Time without pauses since the first tick after any command. */
+    private final Map<Integer, Long> leastSilentMs = new HashMap<>();
+
+    private Set<Integer> holders = Set.of();
+    private long entryMs;
+    private long tickMs;
+
+    void before(final Engine engine, final byte[] frame) {
+        holders = isTick(frame) ? holders(engine) : Set.of();
+    }
+
+    /** Gives the extent managers whose slots this entry took back. */
+    Set<Integer> after(
+            final Engine engine,
+            final Settings settings,
+            final long nowMs,
+            final byte[] frame,
+            final byte @Nullable [] reply) {
+        final long passedMs = Math.max(0, nowMs - entryMs);
+        entryMs = nowMs;
+        mostSilentMs.replaceAll((em, ms) -> ms + passedMs);
+        if (isTick(frame)) {
+            return onTick(engine, settings, nowMs);
+        }
+        if (reply != null
+                && frame.length >= MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH) {
+            onCommand(frame, reply);
+        }
+        return Set.of();
+    }
+
+    private void onCommand(final byte[] frame, final byte[] reply) {
+        final int template = Replied.templateId(frame);
+        final int em = (int) new CommandHeaderDecoder()
+                .wrap(new UnsafeBuffer(frame), MessageHeaderDecoder.ENCODED_LENGTH)
+                .sender();
+        if (template >= FIRST_OF_EXTENT_MANAGERS && template <= LAST_OF_EXTENT_MANAGERS) {
+            leastSilentMs.remove(em);
+        }
+        if ((template == ConnectEmDecoder.TEMPLATE_ID || template == EmHeartbeatDecoder.TEMPLATE_ID)
+                && Replied.isOk(reply)) {
+            mostSilentMs.put(em, 0L);
+        }
+    }
+
+    private Set<Integer> onTick(final Engine engine, final Settings settings, final long nowMs) {
+        final long gapMs = nowMs - tickMs;
+        final long activeMs = gapMs < 0 || gapMs > settings.value(ConfigKey.TICK_GAP_MS) ? 0 : gapMs;
+        tickMs = nowMs;
+        final long limitMs =
+                settings.value(ConfigKey.EM_SESSION_TIMEOUT_MS) + settings.value(ConfigKey.COPY_DEADLINE_MS);
+        final Set<Integer> expired = new TreeSet<>(holders);
+        expired.removeAll(holders(engine));
+        for (final int em : holders) {
+            final long leastMs = leastSilentMs.compute(em, (id, ms) -> ms == null ? 0 : ms + activeMs);
+            final long mostMs = mostSilentMs.getOrDefault(em, Long.MAX_VALUE);
+            if (expired.contains(em) && mostMs <= limitMs) {
+                throw new InvariantBroken(
+                        "S4", "extent manager " + em + " lost its slots after " + mostMs + " of " + limitMs + " ms");
+            }
+            if (!expired.contains(em) && leastMs > limitMs) {
+                throw new InvariantBroken(
+                        "S4", "extent manager " + em + " holds slots after " + leastMs + " of " + limitMs + " ms");
+            }
+        }
+        return expired;
+    }
+
+    private static boolean isTick(final byte[] frame) {
+        return frame.length >= MessageHeaderDecoder.ENCODED_LENGTH
+                && Replied.templateId(frame) == TickDecoder.TEMPLATE_ID;
+    }
+
+    private static Set<Integer> holders(final Engine engine) {
+        final Set<Integer> found = new TreeSet<>();
+        engine.visitRepositions((em, number, destination, sources) -> found.add(em));
+        engine.visitQuotas((em, kind, chunk, bound, allowance) -> found.add(em));
+        return found;
+    }
+}

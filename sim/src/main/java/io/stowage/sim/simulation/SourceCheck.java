@@ -1,0 +1,50 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A copy is granted only with enough to read from: its own segment, one replica, or k shards. Data is never called lost while enough of it is on chunks that are not. */
+final class SourceCheck {
+    private SourceCheck() {}
+
+    static void check(
+            final Wanted wanted,
+            final boolean recovers,
+            final int replaced,
+            final ResultCode result,
+            final Reason reason,
+            final List<Integer> ranked,
+            final Map<Integer, EngineView.ChunkRow> chunks) {
+        final int needed = Math.max(1, wanted.dataShards());
+        final List<Health> others = new ArrayList<>();
+        wanted.existing().forEach(chunk -> others.add(health(chunk, chunks)));
+        final boolean isReadThere = !recovers && isAlive(health(replaced, chunks));
+        final boolean isReadable =
+                isReadThere || others.stream().filter(SourceCheck::isAlive).count() >= needed;
+        final long left =
+                others.stream().filter(health -> health != Health.LOST).count();
+        final boolean isRight = switch (result) {
+            case OK -> isReadable && (isReadThere || ranked.size() >= needed);
+            case NO_SOURCE ->
+                !isReadable && (reason == Reason.SOURCES_SILENT || (reason == Reason.SOURCES_LOST && left < needed));
+            default -> true;
+        };
+        if (!isRight) {
+            throw new InvariantBroken(
+                    "sources", result + " " + reason + " with sources that are " + others + ": " + wanted);
+        }
+    }
+
+    private static Health health(final int chunk, final Map<Integer, EngineView.ChunkRow> chunks) {
+        final EngineView.ChunkRow row = chunks.get(chunk);
+        return row == null ? Health.LOST : row.health();
+    }
+
+    private static boolean isAlive(final Health health) {
+        return health == Health.HEALTHY || health == Health.WARNING;
+    }
+}
