@@ -249,6 +249,10 @@ class ClusterCommandsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             HIGH_WATER_PPM           | 85     | is 0.0085 %      | '85' without a unit is 0.0085 %; write '85 %' if that is meant
             RECOVER_DELAY_MS         | 10 s   | is 10 s          | a chunk is LOST as soon as it is DISCONNECTED: RECOVER_DELAY_MS (10 s) is meant to be longer than CHUNK_SESSION_TIMEOUT_MS (15 s)
+            CHUNK_SESSION_TIMEOUT_MS | 5 s    | is 5 s           | a change of leader may take longer, and then all chunks count as silent; 10 s or more is safe
+            CHUNK_SESSION_TIMEOUT_MS | 2 s    | is 2 s           | chunks count as silent though all is well: by default 2 s pass between two keepalives, and a change of leader takes longer; 10 s or more is safe
+            EM_SESSION_TIMEOUT_MS    | 2 s    | is 2 s           | a change of leader may take longer, and then all extent managers stop their copies; 10 s or more is safe
+            COPY_DEADLINE_MS         | 0 s    | is 0 s           | the slots of a dead extent manager go to others while its copies still run
             CHUNK_SESSION_TIMEOUT_MS | 1 h    | is 1 h 0 min     | a chunk is LOST as soon as it is DISCONNECTED: RECOVER_DELAY_MS (5 min 0 s) is meant to be longer than CHUNK_SESSION_TIMEOUT_MS (1 h 0 min)
             EXTENT_BYTES             | 256 MB | is 256,000,000 B | '256 MB' counts in steps of 1000 and is 244 MiB; write '256 MiB' if that is meant
             REBUILD_HEADROOM_MAX_PPM | 0      | is AUTO          | 0 is AUTO, which leaves room; to leave none for rebuilds: stowage config set REBUILD_HEADROOM NONE

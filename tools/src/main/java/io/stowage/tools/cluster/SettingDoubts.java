@@ -3,12 +3,15 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.chunk.ChunkSettings;
+import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +21,9 @@ final class SettingDoubts {
 
     private static final long ALL_PPM = 1_000_000;
     private static final long HALF_PPM = ALL_PPM / 2;
+
+    /** With default settings: until a client notices that its leader is gone, finds the next one, and is heard there. */
+    private static final long LEADER_CHANGE_MS = 10_000;
 
     private SettingDoubts() {}
 
@@ -35,7 +41,26 @@ final class SettingDoubts {
                     + "' if that is meant");
         }
         switch (key) {
-            case RECOVER_DELAY_MS, CHUNK_SESSION_TIMEOUT_MS -> addSilence(doubts, operator);
+            case RECOVER_DELAY_MS -> addSilence(doubts, operator);
+            case CHUNK_SESSION_TIMEOUT_MS -> {
+                addShortSession(
+                        doubts,
+                        key,
+                        value,
+                        ChunkSettings.DEFAULTS.keepAliveIntervalNs(),
+                        "keepalives",
+                        "chunks count as silent");
+                addSilence(doubts, operator);
+            }
+            case EM_SESSION_TIMEOUT_MS ->
+                addShortSession(
+                        doubts,
+                        key,
+                        value,
+                        ExtentSettings.HEARTBEAT_INTERVAL_DEFAULT_NS,
+                        "heartbeats",
+                        "extent managers stop their copies");
+            case COPY_DEADLINE_MS -> addShortDeadline(doubts, value, operator);
             case EXTENT_BYTES -> {
                 addDecimal(doubts, text, value);
                 addCapacity(doubts, value, operator);
@@ -45,6 +70,35 @@ final class SettingDoubts {
             default -> {}
         }
         return doubts;
+    }
+
+    private static void addShortSession(
+            final List<String> doubts,
+            final ConfigKey key,
+            final long valueMs,
+            final long intervalNs,
+            final String signs,
+            final String harm) {
+        final long intervalMs = TimeUnit.NANOSECONDS.toMillis(intervalNs);
+        final String advice = "; " + ClusterSetting.text(key, LEADER_CHANGE_MS) + " or more is safe";
+        if (valueMs <= intervalMs) {
+            doubts.add(harm + " though all is well: by default " + ClusterSetting.text(key, intervalMs)
+                    + " pass between two " + signs + ", and a change of leader takes longer" + advice);
+        } else if (valueMs < LEADER_CHANGE_MS) {
+            doubts.add("a change of leader may take longer, and then all " + harm + advice);
+        }
+    }
+
+    private static void addShortDeadline(
+            final List<String> doubts, final long valueMs, final BlockingOperator operator) {
+        final long takenMs = operator.steering().repositionMs();
+        if (valueMs <= takenMs) {
+            doubts.add("the slots of a dead extent manager go to others while its copies still run"
+                    + (takenMs == 0
+                            ? ""
+                            : ": they take " + ClusterSetting.text(ConfigKey.COPY_DEADLINE_MS, takenMs)
+                                    + " on average"));
+        }
     }
 
     private static void addSilence(final List<String> doubts, final BlockingOperator operator) {
