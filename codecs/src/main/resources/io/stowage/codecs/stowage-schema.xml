@@ -104,6 +104,9 @@
       <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set where it stands alone; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
       <validValue name="NO_SECRETS" description="The host has no secrets, and its machine several users. Found: how many">9</validValue>
+      <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with most">10</validValue>
+      <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
+      <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -499,6 +502,12 @@
     <field name="waitingForSpace" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
     <field name="slotsNeeded" id="19" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together: one at each chunk that is read or written"/>
     <field name="unrecoverable" id="20" type="uint32" presence="optional" sinceVersion="3" description="Segments that were last refused with SOURCES_LOST"/>
+    <field name="staleSegments" id="21" type="uint32" presence="optional" sinceVersion="3" description="Segments that missed a write or are gone from their disks, and are not yet renewed"/>
+    <field name="staleChunk" id="22" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
+    <field name="goneSegments" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that are gone from their disks, of whose extents too little is left to rebuild them"/>
+    <field name="goneChunk" id="24" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
+    <field name="unknownSegments" id="25" type="uint32" presence="optional" sinceVersion="3" description="Segments of its own on the disks for which its table cannot account"/>
+    <field name="unknownChunk" id="26" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>

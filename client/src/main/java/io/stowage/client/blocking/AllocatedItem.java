@@ -14,6 +14,16 @@ import java.util.List;
  * @param funnel       where it was not granted in full.
  */
 public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Integer>> locations, Funnel funnel) {
+    /** {@return what stands behind the result} */
+    public io.stowage.codecs.Reason reason() {
+        return io.stowage.codecs.Reason.NONE;
+    }
+
+    /** {@return whether the same request may be granted in a while} */
+    public boolean waitingHelps() {
+        return funnel.healthy() < funnel.inUse();
+    }
+
     /**
      * Reads a reply in one go. Allocates: for programs that ask now and then, not for those that count each microsecond.
      *

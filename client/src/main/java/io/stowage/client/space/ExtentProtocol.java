@@ -55,7 +55,7 @@ public final class ExtentProtocol {
     private final EmConnector connector;
     private final DeltaSender deltas;
     private final CommandQuotas quotas;
-    private final LeaseOwners leaseOwners;
+    private final Queries queries;
     private final Heartbeat heartbeat;
     private final RunningRepositions running;
     private final SlotLease lease;
@@ -89,7 +89,7 @@ public final class ExtentProtocol {
         lease = new SlotLease(running, quotas, listener);
         connector =
                 new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas, lease);
-        leaseOwners = new LeaseOwners(identity);
+        queries = new Queries(identity);
         states = new RequestStates(
                 settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
         heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease);
@@ -479,7 +479,28 @@ public final class ExtentProtocol {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long findLeaseOwners(final int... chunks) {
-        return leaseOwners.ask(sink, chunks);
+        return queries.leaseOwners(sink, chunks);
+    }
+
+    /**
+     * Asks for a page of chunks; {@link ExtentListener#onEvent} gets the {@code ChunksReply}. Whoever gets no answer asks again.
+     *
+     * @param after id behind which the page begins; 0: the first.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long queryChunks(final int after) {
+        return queries.chunks(connector.state() == ExtentState.READY ? sink : null, after);
+    }
+
+    /**
+     * Tells with every heartbeat what a comparison of the disks with the tables has found, for {@code stowage health}.
+     *
+     * @param stale   segments that missed a write or are gone from their disks, and are not yet renewed.
+     * @param gone    segments that are gone from their disks, of whose extents too little is left to rebuild them.
+     * @param unknown segments on the disks for which the tables cannot account.
+     */
+    public void diskFindings(final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown) {
+        heartbeat.diskFindings(stale, gone, unknown);
     }
 
     /** Asks for a report as soon as may be: {@link ExtentListener#onReported} tells when it took effect. */

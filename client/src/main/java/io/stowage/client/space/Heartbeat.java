@@ -34,6 +34,9 @@ final class Heartbeat {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final EmHeartbeatEncoder beat = new EmHeartbeatEncoder();
     private boolean needsRecover;
+    private DiskFinding stale = DiskFinding.NONE;
+    private DiskFinding gone = DiskFinding.NONE;
+    private DiskFinding unknown = DiskFinding.NONE;
     private long topologyVersion;
     private long awaitedCorrelationId = NONE;
     private long sentNs;
@@ -68,6 +71,12 @@ final class Heartbeat {
         }
     }
 
+    void diskFindings(final DiskFinding newStale, final DiskFinding newGone, final DiskFinding newUnknown) {
+        stale = newStale;
+        gone = newGone;
+        unknown = newUnknown;
+    }
+
     void topologyVersion(final long version) {
         topologyVersion = version;
     }
@@ -92,6 +101,12 @@ final class Heartbeat {
         final boolean isAnyMissing = needsRecover || repositions.isAnyMissing();
         beat.topologyVersion(topologyVersion).needsRecover(isAnyMissing ? BooleanType.TRUE : BooleanType.FALSE);
         repositions.encode(beat);
+        beat.staleSegments(stale.segments())
+                .staleChunk(stale.chunk())
+                .goneSegments(gone.segments())
+                .goneChunk(gone.chunk())
+                .unknownSegments(unknown.segments())
+                .unknownChunk(unknown.chunk());
         quotas.encode(beat, (out.maxFrameLength() - OVERHEAD) / QUOTA_LENGTH);
         beat.unusableCount(0);
         if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + beat.encodedLength()) < 0) {

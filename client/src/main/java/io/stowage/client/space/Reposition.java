@@ -42,6 +42,7 @@ public final class Reposition {
     private int redundancyLeft;
     private int volumePriority;
     private int preferredZone;
+    private int preferred;
     private int[] sources = NO_CHUNKS;
     private int[] excluded = NO_CHUNKS;
     private @Nullable Object attachment;
@@ -73,6 +74,20 @@ public final class Reposition {
      */
     public static Reposition recover(final int spaceClass, final int chunk) {
         return new Reposition(RepositionKind.RECOVER, spaceClass, chunk);
+    }
+
+    /**
+     * A segment that is stale, or gone from a disk that still works. It is made anew in its place, where that chunk may take it; else elsewhere.
+     *
+     * @param spaceClass number of {@link SpaceClass}.
+     * @param chunk      that has or had it.
+     * @return one of 3 replicas of the extent size, unless told otherwise.
+     */
+    public static Reposition renew(final int spaceClass, final int chunk) {
+        // The chunk that is named as replaced would be the server's last choice.
+        final Reposition inPlace = new Reposition(RepositionKind.RECOVER, spaceClass, 0);
+        inPlace.preferred = chunk;
+        return inPlace;
     }
 
     /**
@@ -314,6 +329,7 @@ public final class Reposition {
                 .segmentBytes(segmentBytes)
                 .redundancyLeft(redundancyLeft)
                 .volumePriority(volumePriority)
+                .prefer(preferred)
                 .preferZone(preferredZone);
         if (data > 0) {
             request.erasureCode(data, parity);

@@ -149,6 +149,10 @@ public final class ExtentManagerCommands {
             quotas.report(command, em, toldBy(command));
             missing(em);
         }
+        toldBy(command);
+        note(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
+        note(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
+        note(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
         heartbeatReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(heartbeatReply.header(), command, ResultCode.OK, Reason.NONE);
         heartbeatReply
@@ -170,6 +174,18 @@ public final class ExtentManagerCommands {
         }
         heartbeatReply.movesCount(0);
         replies.send(command, heartbeatReply.encodedLength());
+    }
+
+    /** What it found on the disks is only passed on to operators. */
+    private void note(
+            final CommandContext command, final int em, final TroubleKind kind, final long segments, final long chunk) {
+        if (segments == 0 || segments == EmHeartbeatDecoder.staleSegmentsNullValue()) {
+            troubles.settle(kind, ems.id(em));
+        } else {
+            final Troubles.Trouble trouble = troubles.note(kind, ems.id(em), command.timestampMs());
+            trouble.found = segments;
+            trouble.expected = chunk;
+        }
     }
 
     /** Whoever does not tell misses nothing. */

@@ -81,7 +81,10 @@ final class TroubleQueries {
         if (trouble.kind == TroubleKind.SERVER_DISK_FULL) {
             return true;
         }
-        if (trouble.kind == TroubleKind.REPORT_REFUSED) {
+        if (trouble.kind == TroubleKind.REPORT_REFUSED
+                || trouble.kind == TroubleKind.SEGMENTS_STALE
+                || trouble.kind == TroubleKind.SEGMENTS_GONE
+                || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }
         final boolean isRecent = Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS;

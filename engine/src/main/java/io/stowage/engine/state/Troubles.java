@@ -114,11 +114,17 @@ public final class Troubles {
         return -1;
     }
 
+    /** One silent chunk leaves each extent manager with stale segments: these must not push out what matters more. */
     private int oldest() {
         int oldest = 0;
         for (int i = 1; i < count; i++) {
-            oldest = all[i].toldAtMs < all[oldest].toldAtMs ? i : oldest;
+            final int weight = Boolean.compare(isSlight(all[oldest]), isSlight(all[i]));
+            oldest = weight < 0 || (weight == 0 && all[i].toldAtMs < all[oldest].toldAtMs) ? i : oldest;
         }
         return oldest;
+    }
+
+    private static boolean isSlight(final Trouble trouble) {
+        return trouble.kind == TroubleKind.SEGMENTS_STALE || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN;
     }
 }

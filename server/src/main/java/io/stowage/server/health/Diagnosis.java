@@ -53,6 +53,7 @@ public record Diagnosis(List<Finding> findings) {
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
+        SegmentFindings.add(findings, seen);
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {

@@ -105,6 +105,21 @@ public enum HealthCode {
             "Extents have too few segments left to be rebuilt: no replica, or fewer than k shards, on chunks that are not LOST.",
             "bring back the LOST chunks with their disks, and remove none of them; else restore the volumes from a backup. The extent manager knows which ones",
             Level.ERROR),
+    /** The last segments are not on their disks. */
+    SEGMENTS_GONE(
+            "Segments are gone from disks that keep alive, or are older than their extents, and too few others are left to rebuild them.",
+            "see whether the disks are mounted, and are the right ones; else restore the volumes from a backup",
+            Level.ERROR),
+    /** Segments that wait to be renewed. */
+    SEGMENTS_STALE(
+            "Segments have missed writes, or are gone from their disks. Their extent manager renews them in their place.",
+            "nothing, if their number falls; else bring their chunks back, or give them up with 'stowage chunk declare-lost'",
+            Level.WARN),
+    /** Segments that nobody knows. */
+    SEGMENTS_UNKNOWN(
+            "Disks hold segments for which their extent manager's table cannot account: written under another chunk id, or newer than the table. They are not deleted.",
+            "if the table was restored, look for a newer one; if the disk got a new id, see docs/lost-state.md; once nothing is missing, delete them by hand",
+            Level.WARN),
     /** Poor nodes that are needed. */
     NODE_POOR(
             "Nodes have a poor network, and still get new data: without them extents would be refused or spread less, or more than half of a rack be isolated.",

@@ -3,24 +3,26 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks who should own a lease. The question changes nothing, so that nobody follows it: whoever gets no answer asks again. */
-final class LeaseOwners {
+/** What an extent manager asks. A question changes nothing, so nobody follows it: whoever gets no answer asks again. */
+final class Queries {
     private final CommandIdentity identity;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(256);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final LeaseOwnerQueryEncoder query = new LeaseOwnerQueryEncoder();
+    private final ChunksQueryEncoder chunksQuery = new ChunksQueryEncoder();
 
-    LeaseOwners(final CommandIdentity identity) {
+    Queries(final CommandIdentity identity) {
         this.identity = identity;
     }
 
-    long ask(final @Nullable FrameSink out, final int... chunks) {
+    long leaseOwners(final @Nullable FrameSink out, final int... chunks) {
         if (out == null) {
             return OfferCode.NOT_CONNECTED;
         }
@@ -31,7 +33,21 @@ final class LeaseOwners {
         for (final int chunk : chunks) {
             segments.next().chunk(chunk);
         }
-        final long code = out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + query.encodedLength());
+        return send(out, query.encodedLength(), correlationId);
+    }
+
+    long chunks(final @Nullable FrameSink out, final int after) {
+        if (out == null) {
+            return OfferCode.NOT_CONNECTED;
+        }
+        final long correlationId = identity.nextCorrelationId();
+        Blank.message(chunksQuery, buffer, messageHeader);
+        identity.writeTo(chunksQuery.header(), correlationId);
+        return send(out, chunksQuery.after(after).encodedLength(), correlationId);
+    }
+
+    private long send(final FrameSink out, final int encodedLength, final long correlationId) {
+        final long code = out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
         return code < 0 ? code : correlationId;
     }
 }

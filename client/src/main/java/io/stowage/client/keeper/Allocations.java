@@ -1,0 +1,215 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.ResultText;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asks for the chunks of new extents, and goes on asking for as long as waiting helps. */
+final class Allocations {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** A report frees what thin extents do not use; more often than this it is only a load. */
+    private static final long REPORT_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Wish(long id, ExtentKind kind, CompletableFuture<Extent> result) {}
+
+    private final Books books;
+    private final ChunkMap chunks;
+    private final ReserveRequest request = new ReserveRequest();
+    private final Map<Long, Wish> wishes = new HashMap<>();
+    private final Agenda<Wish> due = new Agenda<>();
+    private final Map<Long, Wish> asked = new HashMap<>();
+
+    /** What follows from a reply waits for the end of the poll: the application's code may call the keeper. */
+    private final List<Runnable> answers = new ArrayList<>();
+
+    private @Nullable StowageException stopped;
+    private boolean isReportWanted;
+    private @Nullable Long reportedAtNs;
+    private long nowNs;
+
+    Allocations(final Books books, final ChunkMap chunks) {
+        this.books = books;
+        this.chunks = chunks;
+    }
+
+    CompletableFuture<Extent> allocate(final long id, final ExtentKind kind, final long timeNs) {
+        final Wish known = wishes.get(id);
+        if (known != null && !known.result.isDone()) {
+            return known.result;
+        }
+        final Wish wish = new Wish(id, kind, new CompletableFuture<>());
+        if (stopped == null) {
+            wishes.put(id, wish);
+            due.add(wish, timeNs);
+        } else {
+            wish.result.completeExceptionally(stopped);
+        }
+        return wish.result;
+    }
+
+    /** The extent is deleted before it has begun. */
+    void cancel(final long id) {
+        final Wish wish = wishes.remove(id);
+        if (wish != null) {
+            wish.result.cancel(false);
+        }
+    }
+
+    /** Nothing will be answered any more. */
+    void stop(final StowageException why) {
+        stopped = why;
+        List.copyOf(wishes.values()).forEach(wish -> fail(wish, why));
+    }
+
+    int poll(final ExtentProtocol protocol, final long timeNs) {
+        nowNs = timeNs;
+        int work = answer();
+        if (isReportWanted && (reportedAtNs == null || nowNs - reportedAtNs >= REPORT_PAUSE_NS)) {
+            isReportWanted = false;
+            reportedAtNs = nowNs;
+            protocol.reportSpace();
+        }
+        for (Wish wish; (wish = due.next(nowNs)) != null; work++) {
+            final Extent extent = books.extent(wish.id);
+            if (wish.result.isDone()) {
+                wishes.remove(wish.id, wish);
+            } else if (extent != null) {
+                complete(wish, extent);
+            } else if (!ask(protocol, wish)) {
+                due.add(wish, nowNs + SOON_NS);
+                break;
+            }
+        }
+        return work;
+    }
+
+    int answer() {
+        if (answers.isEmpty()) {
+            return 0;
+        }
+        final List<Runnable> now = List.copyOf(answers);
+        answers.clear();
+        now.forEach(Runnable::run);
+        return now.size();
+    }
+
+    /** Not before the application can look up where its chunks are. */
+    private void complete(final Wish wish, final Extent extent) {
+        if (extent.currentChunks().stream().allMatch(chunks::require)) {
+            wishes.remove(wish.id, wish);
+            wish.result.complete(extent);
+        } else {
+            due.add(wish, nowNs + PAUSE_NS / 10);
+        }
+    }
+
+    private boolean ask(final ExtentProtocol protocol, final Wish wish) {
+        final ExtentKind kind = wish.kind;
+        request.clear()
+                .item(kind.spaceClass(), Purpose.NEW, 1)
+                .segmentBytes(kind.segmentBytes())
+                .pool(kind.pool());
+        if (kind.dataShards() == 0) {
+            request.replicas(kind.segments());
+        } else {
+            request.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
+        }
+        final long correlationId = protocol.reserve(request, nowNs);
+        if (correlationId > 0) {
+            asked.put(correlationId, wish);
+        }
+        return correlationId > 0;
+    }
+
+    ReserveAction onReserved(
+            final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
+        final Wish wish = asked.remove(correlationId);
+        if (wish == null || wish.result.isDone()) {
+            askAgain(wish, 0);
+            return ReserveAction.ABANDON;
+        }
+        final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
+        if (item.result() != ResultCode.OK) {
+            isReportWanted |= item.waitingHelps();
+            refuse(wish, item.waitingHelps(), item.result(), item.reason(), 0, 0);
+            return ReserveAction.ABANDON;
+        }
+        final List<Segment> segments = item.locations().getFirst().stream()
+                .map(chunk -> new Segment(chunk, false))
+                .toList();
+        try {
+            books.add(new Extent(wish.id, wish.kind, 0, segments), version);
+        } catch (final IOException notSaved) {
+            fail(wish, notSaved);
+            return ReserveAction.ABANDON;
+        }
+        askAgain(wish, 0);
+        return ReserveAction.ACCEPT;
+    }
+
+    void onRefused(
+            final long correlationId,
+            final ResultCode result,
+            final Reason reason,
+            final long expected,
+            final long found) {
+        final Wish wish = asked.remove(correlationId);
+        if (wish != null) {
+            refuse(wish, isPassing(result), result, reason, expected, found);
+        }
+    }
+
+    /** What the first try may have reserved is free after the next report. */
+    void onUnknown(final long correlationId) {
+        askAgain(asked.remove(correlationId), 0);
+    }
+
+    private static boolean isPassing(final ResultCode result) {
+        return switch (result) {
+            case BUSY, NOT_READY, NOT_LEADER, STALE_VERSION, UNKNOWN_EM -> true;
+            default -> false;
+        };
+    }
+
+    private void refuse(
+            final Wish wish,
+            final boolean waitingHelps,
+            final ResultCode result,
+            final Reason reason,
+            final long expected,
+            final long found) {
+        if (waitingHelps) {
+            askAgain(wish, PAUSE_NS);
+        } else {
+            fail(wish, new StowageException(ResultText.of(result, reason, expected, found), result, reason));
+        }
+    }
+
+    private void askAgain(final @Nullable Wish wish, final long afterNs) {
+        if (wish != null) {
+            due.add(wish, nowNs + afterNs);
+        }
+    }
+
+    private void fail(final Wish wish, final Exception why) {
+        wishes.remove(wish.id, wish);
+        answers.add(() -> wish.result.completeExceptionally(why));
+    }
+}

@@ -1,0 +1,128 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentLedger;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.Reposition;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the application's table and the ledger together. The table goes first: what it cannot save has not happened, and a restart counts from it alone.
+ */
+final class Books {
+    private static final int LEDGER_ROWS = 4_096;
+
+    private final ExtentTable table;
+    private final ExtentLedger ledger = new ExtentLedger(LEDGER_ROWS);
+
+    /** For extents that no report covers yet, the newest space version that reserved a segment. Dropping an older segment under it counts later, never too early. */
+    private final Map<Long, Long> versions = new HashMap<>();
+
+    private final long[] extentsByWidth = new long[Long.SIZE];
+    private final Map<Integer, Long> staleByChunk = new HashMap<>();
+
+    Books(final ExtentTable table) {
+        this.table = table;
+        for (final Extent extent : table.extents()) {
+            count(extent, 1);
+            for (final Segment segment : extent.segments()) {
+                ledger.preload(
+                        segment.chunk(),
+                        extent.kind().spaceClass(),
+                        1,
+                        extent.kind().segmentBytes(),
+                        0,
+                        0);
+            }
+        }
+    }
+
+    ExtentTable table() {
+        return table;
+    }
+
+    ExtentLedger ledger() {
+        return ledger;
+    }
+
+    @Nullable
+    Extent extent(final long id) {
+        return table.extent(id);
+    }
+
+    /** A bit for each number of segments that an extent has. */
+    long widths() {
+        long widths = 0;
+        for (int width = 1; width < extentsByWidth.length; width++) {
+            widths |= extentsByWidth[width] > 0 ? 1L << width : 0;
+        }
+        return widths;
+    }
+
+    /** Stale segments, by the ids of their chunks. */
+    Map<Integer, Long> stale() {
+        return staleByChunk;
+    }
+
+    /** The ledger takes it when the caller accepts the reply. */
+    void add(final Extent extent, final long version) throws IOException {
+        table.save(extent);
+        versions.put(extent.id(), version);
+        count(extent, 1);
+    }
+
+    /** A stale segment keeps its space: it is renewed there, if it can be. */
+    void markStale(final Extent extent, final int chunk) throws IOException {
+        change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)));
+    }
+
+    /** A copy takes the place of a segment, and its reposition ends. */
+    void replace(
+            final ExtentProtocol protocol,
+            final Extent extent,
+            final int index,
+            final long generation,
+            final Reposition reposition)
+            throws IOException {
+        change(
+                extent,
+                extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation));
+        drop(protocol, extent, extent.segments().get(index));
+        protocol.endReposition(reposition, true);
+        versions.merge(extent.id(), reposition.version(), Math::max);
+    }
+
+    void remove(final ExtentProtocol protocol, final Extent extent) throws IOException {
+        table.remove(extent.id());
+        count(extent, -1);
+        extent.segments().forEach(segment -> drop(protocol, extent, segment));
+        versions.remove(extent.id());
+    }
+
+    void onReported(final long version) {
+        versions.values().removeIf(reserved -> reserved < version);
+    }
+
+    private void change(final Extent before, final Extent after) throws IOException {
+        table.save(after);
+        count(before, -1);
+        count(after, 1);
+    }
+
+    private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
+        final ExtentKind kind = extent.kind();
+        protocol.removeSegments(
+                versions.getOrDefault(extent.id(), 0L), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+    }
+
+    private void count(final Extent extent, final long sign) {
+        extentsByWidth[extent.kind().segments()] += sign;
+        for (final Segment segment : extent.segments()) {
+            if (segment.isStale()) {
+                staleByChunk.merge(segment.chunk(), sign, (had, more) -> had + more == 0 ? null : had + more);
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.stowage.client.keeper;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A row of the table.
+ *
+ * @param id         the application's own; never given twice.
+ * @param kind       class, size and resiliency.
+ * @param generation a number that each segment has at least on its disk, unless it is stale. The application raises it after writes. 0: nothing was written,
+ *                   and the disks need not have the segments yet.
+ * @param segments   in the order of the shards; each keeps its index when it moves.
+ */
+public record Extent(long id, ExtentKind kind, long generation, List<Segment> segments) {
+    /**
+     * Copies the list.
+     *
+     * @throws IllegalArgumentException if the kind has another number of segments.
+     */
+    public Extent {
+        segments = List.copyOf(segments);
+        if (segments.size() != kind.segments()) {
+            throw new IllegalArgumentException(
+                    "extent " + id + " has " + segments.size() + " segments, and its kind " + kind.segments());
+        }
+    }
+
+    /** {@return ids of the chunks whose segments are not stale: those to read and write} */
+    public List<Integer> currentChunks() {
+        return segments.stream()
+                .filter(segment -> !segment.isStale())
+                .map(Segment::chunk)
+                .toList();
+    }
+
+    /**
+     * Finds the segment on a chunk, stale or not.
+     *
+     * @param chunk id.
+     * @return its index; -1: there is none.
+     */
+    public int indexOf(final int chunk) {
+        for (int i = 0; i < segments.size(); i++) {
+            if (segments.get(i).chunk() == chunk) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * The extent after a write.
+     *
+     * @param written the generation that its current segments have now.
+     * @return a copy.
+     */
+    public Extent withGeneration(final long written) {
+        return new Extent(id, kind, written, segments);
+    }
+
+    Extent with(final int index, final Segment segment) {
+        final List<Segment> changed = new ArrayList<>(segments);
+        changed.set(index, segment);
+        return new Extent(id, kind, generation, changed);
+    }
+
+    boolean isCurrentOn(final int chunk) {
+        return segments.contains(new Segment(chunk, false));
+    }
+}

@@ -1,0 +1,118 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+
+/**
+ * Deletes segments that the table does not have. This is the only place that deletes, and it wants proof that nobody needs the bytes:
+ *
+ * <ul>
+ *   <li>The segment was written under the id that its chunk has today. Under another id, the table looks for it on another chunk.
+ *   <li>The table remembers that the extent was deleted; or the extent is whole elsewhere, on disks that are alive and were compared, and this segment is no
+ *       newer than the table.
+ *   <li>The server has taken a report over this session. One that has lost its state takes none until it knows all chunks of the table again.
+ * </ul>
+ */
+final class Leftovers {
+    private static final int AT_ONCE = 16;
+    private static final int LOOKS_PER_POLL = 256;
+    private static final long AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Books books;
+    private final ChunkMap chunks;
+    private final Disks disks;
+    private final Calls calls;
+    private final Agenda<StoredSegment> waiting = new Agenda<>();
+    private final Set<Long> deleting = new HashSet<>();
+    private boolean isReported;
+
+    Leftovers(final Books books, final ChunkMap chunks, final Disks disks, final Calls calls) {
+        this.books = books;
+        this.chunks = chunks;
+        this.disks = disks;
+        this.calls = calls;
+    }
+
+    /** Whether the table can account for a segment on a chunk where it has none. If not, the table may be wrong, and the segment stays. */
+    boolean isExplained(final StoredSegment segment, final int chunk) {
+        final Extent extent = books.extent(segment.extent());
+        return segment.chunk() == chunk
+                && (extent == null
+                        ? books.table().wasDeleted(segment.extent())
+                        : segment.generation() <= extent.generation());
+    }
+
+    void add(final StoredSegment segment, final long nowNs) {
+        waiting.add(segment, nowNs);
+    }
+
+    void isReported(final boolean isTaken) {
+        isReported = isTaken;
+    }
+
+    boolean isDeleting(final long extent) {
+        return deleting.contains(extent);
+    }
+
+    int count() {
+        return waiting.things().size() + deleting.size();
+    }
+
+    /**
+     * Deletes what may go now.
+     *
+     * @param isCompared whether a chunk's disk was compared with the table since it was last in doubt.
+     * @param isCopying  whether a copy of an extent runs: its segment is on the disk before it is in the table.
+     */
+    int poll(
+            final ExtentProtocol protocol,
+            final IntPredicate isCompared,
+            final LongPredicate isCopying,
+            final long nowNs) {
+        int work = 0;
+        for (StoredSegment segment;
+                work < LOOKS_PER_POLL && deleting.size() < AT_ONCE && (segment = waiting.next(nowNs)) != null;
+                work++) {
+            final Chunk chunk = chunks.get(segment.chunk());
+            final Extent extent = books.extent(segment.extent());
+            if (chunk == null
+                    || !chunk.isAlive()
+                    || (extent != null && extent.indexOf(chunk.id()) >= 0)
+                    || !isExplained(segment, chunk.id())) {
+                // If it is a leftover after all, the next comparison finds it.
+                continue;
+            }
+            if (!isReported && !protocol.isReporting()) {
+                protocol.reportSpace();
+            }
+            if (!isReported || isCopying.test(segment.extent()) || (extent != null && !isWhole(extent, isCompared))) {
+                waiting.add(segment, nowNs + AGAIN_NS);
+            } else if (deleting.add(segment.extent())) {
+                delete(chunk, segment, nowNs);
+            } else {
+                waiting.add(segment, nowNs + AGAIN_NS / 10);
+            }
+        }
+        return work;
+    }
+
+    private boolean isWhole(final Extent extent, final IntPredicate isCompared) {
+        return extent.segments().stream()
+                .allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()) && isCompared.test(each.chunk()));
+    }
+
+    private void delete(final Chunk chunk, final StoredSegment segment, final long nowNs) {
+        calls.start(
+                "delete the segment of extent " + segment.extent() + " on chunk " + chunk.id(),
+                () -> disks.delete(chunk, segment.extent()).thenApply(_ -> segment),
+                _ -> deleting.remove(segment.extent()),
+                () -> {
+                    deleting.remove(segment.extent());
+                    waiting.add(segment, nowNs + 5 * AGAIN_NS);
+                });
+    }
+}

@@ -1,0 +1,109 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.Reposition;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The next thing to do for an extent. One segment at a time, so that each is placed beside the one before; the first row that fits counts:
+ *
+ * <pre>
+ *  segment   its chunk                    what is done
+ *  stale     is alive, and stays          renewed in its place
+ *  any       is lost, or no longer known  rebuilt elsewhere
+ *  stale     leaves, or fails to take it  rebuilt elsewhere
+ *  stale     is silent                    waits for the chunk; rebuilt elsewhere if the extent may lose no other segment
+ *  current   leaves                       moved
+ * </pre>
+ *
+ * @param chunk          that has the segment now.
+ * @param sources        chunks with the other current segments, silent ones too: the new segment keeps away from their failure domains.
+ * @param excluded       chunks that cannot be the destination.
+ * @param redundancyLeft segments that the extent may still lose, of those that can be read now.
+ */
+record RepairPlan(
+        Action action, int index, int chunk, List<Integer> sources, List<Integer> excluded, int redundancyLeft) {
+    /** In the order of urgency. */
+    enum Action {
+        RENEW,
+        REBUILD,
+        MOVE
+    }
+
+    /**
+     * Null if there is nothing to do now.
+     *
+     * @param avoided a chunk to which copies have failed; 0: none.
+     */
+    static @Nullable RepairPlan of(final Extent extent, final ChunkMap chunks, final int avoided) {
+        final long readable =
+                extent.currentChunks().stream().filter(chunks::isAlive).count();
+        final int redundancyLeft = (int) Math.max(0, readable - extent.kind().needed());
+        final boolean isReadable = readable >= extent.kind().needed();
+        Action first = null;
+        int index = 0;
+        for (int i = 0; i < extent.segments().size(); i++) {
+            final Segment segment = extent.segments().get(i);
+            final Action action = actionFor(segment, chunks.get(segment.chunk()), avoided, redundancyLeft);
+            if (action != null && (first == null || action.compareTo(first) < 0)) {
+                first = action;
+                index = i;
+            }
+        }
+        if (first == null) {
+            return null;
+        }
+        final Segment replaced = extent.segments().get(index);
+        final List<Integer> sources = new ArrayList<>();
+        final List<Integer> excluded = new ArrayList<>();
+        for (final Segment segment : extent.segments()) {
+            final Chunk chunk = chunks.get(segment.chunk());
+            if (chunk != null && !segment.equals(replaced)) {
+                // Told of the lost ones, the server can say whether the data is lost.
+                final boolean isSource = !segment.isStale() && (!chunk.isLost() || !isReadable);
+                (isSource ? sources : excluded).add(chunk.id());
+            }
+        }
+        if (avoided != 0 && extent.indexOf(avoided) < 0) {
+            excluded.add(avoided);
+        }
+        return new RepairPlan(first, index, replaced.chunk(), sources, excluded, redundancyLeft);
+    }
+
+    private static @Nullable Action actionFor(
+            final Segment segment, final @Nullable Chunk chunk, final int avoided, final int redundancyLeft) {
+        if (chunk == null || chunk.isLost()) {
+            return Action.REBUILD;
+        }
+        if (!segment.isStale()) {
+            return chunk.isLeaving() ? Action.MOVE : null;
+        }
+        if (chunk.isLeaving()) {
+            return Action.REBUILD;
+        }
+        if (chunk.isAlive()) {
+            return chunk.id() == avoided ? Action.REBUILD : Action.RENEW;
+        }
+        return redundancyLeft == 0 ? Action.REBUILD : null;
+    }
+
+    Reposition toReposition(final ExtentKind kind) {
+        final Reposition reposition = switch (action) {
+            case RENEW -> Reposition.renew(kind.spaceClass(), chunk);
+            case REBUILD -> Reposition.recover(kind.spaceClass(), chunk);
+            case MOVE -> Reposition.move(kind.spaceClass(), chunk);
+        };
+        if (kind.dataShards() == 0) {
+            reposition.replicas(kind.segments());
+        } else {
+            reposition.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
+        }
+        return reposition
+                .segmentBytes(kind.segmentBytes())
+                .redundancyLeft(redundancyLeft)
+                .volumePriority(kind.priority())
+                .sources(sources.stream().mapToInt(Integer::intValue).toArray())
+                .exclude(excluded.stream().mapToInt(Integer::intValue).toArray());
+    }
+}

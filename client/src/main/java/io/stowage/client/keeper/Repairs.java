@@ -1,0 +1,258 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.Reposition;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out {@link RepairPlan}s: asks for space and slots, has the application copy, and stores the result. Whatever happens to an extent meanwhile, it is looked
+ * up again before each step.
+ *
+ * <pre>
+ *  review --plan--&gt; queued --granted, the plan still holds--&gt; copying --the copy is up to date--&gt; stored --&gt; review
+ *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
+ * </pre>
+ */
+final class Repairs {
+    private static final int REVIEWS_PER_POLL = 256;
+    private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
+
+    /** The pauses of so many failures outlast a daemon's restart, and the time after which a dead one counts as silent. */
+    private static final int FAILURES_BEFORE_ELSEWHERE = 8;
+
+    /** Then it is tried again: there may be no other chunk. */
+    private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
+
+    /** What follows from the end of a copy for the disks. */
+    interface Listener {
+        /** The table no longer has a segment that a disk may have. */
+        void onLeftBehind(StoredSegment segment, long nowNs);
+
+        /** A disk may not have what the table says. */
+        void onDoubt(int chunk, long nowNs);
+    }
+
+    /** An extent that is under repair. */
+    private static final class Job {
+        private final long extent;
+        private @Nullable RepairPlan plan;
+        private @Nullable Reposition reposition;
+        private @Nullable Copy copy;
+        private int failures;
+        private long failedAtNs;
+        private int avoided;
+
+        private Job(final long extent) {
+            this.extent = extent;
+        }
+    }
+
+    private final Books books;
+    private final ChunkMap chunks;
+    private final Disks disks;
+    private final Calls calls;
+    private final Leftovers leftovers;
+    private final Listener listener;
+    private final Agenda<Long> reviews = new Agenda<>();
+    private final Map<Long, Job> jobs = new HashMap<>();
+    private final Queue<Reposition> granted = new ArrayDeque<>();
+
+    /** By the numbers of their repositions. */
+    private final Map<Long, Copy> copying = new HashMap<>();
+
+    private long nowNs;
+
+    Repairs(
+            final Books books,
+            final ChunkMap chunks,
+            final Disks disks,
+            final Calls calls,
+            final Leftovers leftovers,
+            final Listener listener) {
+        this.books = books;
+        this.chunks = chunks;
+        this.disks = disks;
+        this.calls = calls;
+        this.leftovers = leftovers;
+        this.listener = listener;
+    }
+
+    /** Something has changed about an extent, or about one of its chunks. */
+    void review(final long extent, final long atNs) {
+        reviews.add(extent, atNs);
+    }
+
+    void onGranted(final Reposition reposition) {
+        granted.add(reposition);
+    }
+
+    /** A reposition has lost its slots. */
+    void cancel(final long number) {
+        final Copy copy = copying.get(number);
+        if (copy != null) {
+            copy.cancel();
+        }
+    }
+
+    boolean isCopying(final long extent) {
+        final Job job = jobs.get(extent);
+        return job != null && job.copy != null;
+    }
+
+    /** Extents for which a copy runs, waits for its turn, or is tried again. */
+    int count() {
+        return jobs.size();
+    }
+
+    int poll(final ExtentProtocol protocol, final long timeNs) {
+        nowNs = timeNs;
+        int work = 0;
+        for (int i = granted.size(); i > 0; i--) {
+            final Reposition next = granted.remove();
+            if (begin(protocol, next)) {
+                work++;
+            } else {
+                granted.add(next);
+            }
+        }
+        for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.next(nowNs)) != null; work++) {
+            plan(protocol, jobs.computeIfAbsent(extent, Job::new));
+        }
+        return work;
+    }
+
+    private void plan(final ExtentProtocol protocol, final Job job) {
+        if (job.copy != null) {
+            return;
+        }
+        final long sinceNs = nowNs - job.failedAtNs;
+        if (job.failures > 0 && sinceNs < pauseNs(job)) {
+            review(job.extent, job.failedAtNs + pauseNs(job));
+            return;
+        }
+        if (job.avoided != 0 && sinceNs < AVOIDED_NS) {
+            review(job.extent, job.failedAtNs + AVOIDED_NS);
+        } else {
+            job.avoided = 0;
+        }
+        final Extent extent = books.extent(job.extent);
+        final RepairPlan plan = extent == null ? null : RepairPlan.of(extent, chunks, job.avoided);
+        if (job.reposition != null) {
+            if (Objects.equals(plan, job.plan)) {
+                return;
+            }
+            if (!protocol.repositions().remove(job.reposition)) {
+                // It has been asked for.
+                review(job.extent, nowNs + SOON_NS);
+                return;
+            }
+        }
+        if (extent == null || plan == null) {
+            jobs.remove(job.extent);
+            return;
+        }
+        job.plan = plan;
+        job.reposition = plan.toReposition(extent.kind()).attach(job);
+        protocol.repositions().add(job.reposition);
+    }
+
+    /** False if it has to wait. */
+    private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
+        final Job job = (Job) Objects.requireNonNull(reposition.attachment());
+        final Extent extent = books.extent(job.extent);
+        final RepairPlan plan = extent == null ? null : RepairPlan.of(extent, chunks, job.avoided);
+        if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.require(reposition.destination())) {
+            protocol.endReposition(reposition, false);
+            end(job, nowNs + SOON_NS);
+            return true;
+        }
+        if (leftovers.isDeleting(job.extent)) {
+            // A deletion that overtook the copy would take the new segment.
+            return false;
+        }
+        final List<Chunk> sources =
+                Arrays.stream(reposition.readFrom()).mapToObj(this::chunk).toList();
+        final boolean isShardThere =
+                plan.action() == RepairPlan.Action.MOVE && sources.getFirst().id() == plan.chunk();
+        final Copy copy = new Copy(
+                extent, plan.index(), isShardThere ? sources.subList(0, 1) : sources, chunk(reposition.destination()));
+        job.copy = copy;
+        copying.put(reposition.number(), copy);
+        calls.start(
+                "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
+                () -> disks.copy(copy),
+                generation -> store(protocol, job, reposition, copy, generation),
+                () -> fail(protocol, job, reposition, copy));
+        return true;
+    }
+
+    private void store(
+            final ExtentProtocol protocol,
+            final Job job,
+            final Reposition reposition,
+            final Copy copy,
+            final long generation) {
+        final Extent extent = books.extent(job.extent);
+        if (extent == null
+                || generation < extent.generation()
+                || !copy.sources().stream().allMatch(source -> extent.isCurrentOn(source.id()))) {
+            fail(protocol, job, reposition, copy);
+            return;
+        }
+        try {
+            books.replace(protocol, extent, copy.index(), generation, reposition);
+        } catch (final IOException notSaved) {
+            fail(protocol, job, reposition, copy);
+            calls.tell("save extent " + job.extent, notSaved);
+            return;
+        }
+        job.failures = 0;
+        job.avoided = 0;
+        end(job, nowNs);
+        listener.onLeftBehind(
+                new StoredSegment(
+                        job.extent, extent.segments().get(copy.index()).chunk(), generation),
+                nowNs);
+    }
+
+    private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
+        protocol.endReposition(reposition, false);
+        job.failures++;
+        job.failedAtNs = nowNs;
+        final RepairPlan plan = Objects.requireNonNull(job.plan);
+        final boolean mayWait = plan.action() == RepairPlan.Action.RENEW
+                && plan.redundancyLeft() > 0
+                && job.failures < FAILURES_BEFORE_ELSEWHERE;
+        // It may as well be the source that fails, so one failure is not held against a destination.
+        job.avoided = mayWait || job.failures == 1 ? 0 : reposition.destination();
+        end(job, nowNs);
+        listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
+        copy.sources().forEach(source -> listener.onDoubt(source.id(), nowNs));
+    }
+
+    private void end(final Job job, final long reviewAtNs) {
+        copying.remove(Objects.requireNonNull(job.reposition).number());
+        job.copy = null;
+        job.reposition = null;
+        review(job.extent, reviewAtNs);
+    }
+
+    private Chunk chunk(final int id) {
+        return Objects.requireNonNull(chunks.get(id));
+    }
+
+    private static long pauseNs(final Job job) {
+        return Math.min(LONGEST_PAUSE_NS, FIRST_PAUSE_NS << Math.min(job.failures - 1, FAILURES_BEFORE_ELSEWHERE));
+    }
+}

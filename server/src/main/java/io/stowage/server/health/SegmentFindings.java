@@ -1,0 +1,59 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.TroubleKind;
+import java.util.Comparator;
+import java.util.List;
+
+/** What extent managers have found when they compared the disks with their tables. */
+final class SegmentFindings {
+    private SegmentFindings() {}
+
+    static void add(final List<Finding> findings, final Observation seen) {
+        add(
+                findings,
+                seen,
+                TroubleKind.SEGMENTS_GONE,
+                HealthCode.SEGMENTS_GONE,
+                " gone from the disks, with too few others left to rebuild from");
+        add(
+                findings,
+                seen,
+                TroubleKind.SEGMENTS_STALE,
+                HealthCode.SEGMENTS_STALE,
+                " stale or gone from the disks, to be renewed");
+        add(
+                findings,
+                seen,
+                TroubleKind.SEGMENTS_UNKNOWN,
+                HealthCode.SEGMENTS_UNKNOWN,
+                " on the disks that no table knows, kept");
+    }
+
+    private static void add(
+            final List<Finding> findings,
+            final Observation seen,
+            final TroubleKind kind,
+            final HealthCode code,
+            final String what) {
+        final List<TroubleRow> told = seen.troubles().stream()
+                .filter(trouble -> trouble.kind() == kind)
+                .sorted(Comparator.comparingInt(TroubleRow::subject))
+                .toList();
+        if (!told.isEmpty()) {
+            findings.add(Finding.of(
+                    code,
+                    Figures.count(told.stream().mapToLong(TroubleRow::found).sum(), "segment") + what,
+                    told.stream().map(SegmentFindings::concern).toList()));
+        }
+    }
+
+    private static Concern concern(final TroubleRow trouble) {
+        final String where = trouble.found() == 1 ? " on chunk " : ", most on chunk ";
+        return new Concern(
+                "extent manager",
+                trouble.subject(),
+                "",
+                Figures.count(trouble.found(), "segment") + where + trouble.expected());
+    }
+}

@@ -1,0 +1,123 @@
+package io.stowage.client.keeper;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Disks whose calls take effect a while after they were made, and are answered a while after that. A segment's data is its generation. */
+final class MemoryDisks implements Disks {
+    /** A segment's file. */
+    record Name(long extent, int chunk) {}
+
+    /** A disk with its daemon. */
+    static final class Disk {
+        final Map<Name, Long> files = new HashMap<>();
+        int chunk;
+        boolean isUp = true;
+        boolean refusesWrites;
+
+        long generation(final long extent) {
+            return files.getOrDefault(new Name(extent, chunk), 0L);
+        }
+
+        void put(final long extent, final long generation) {
+            files.put(new Name(extent, chunk), generation);
+        }
+    }
+
+    private record Step(long atMs, Runnable action) {}
+
+    /** By port. */
+    final Map<Integer, Disk> all = new TreeMap<>();
+
+    final List<Copy> copies = new ArrayList<>();
+    int deletions;
+    int listings;
+    int longestMs = 300;
+
+    private final Random random;
+    private final List<Step> steps = new ArrayList<>();
+    private long nowMs;
+
+    MemoryDisks(final Random random) {
+        this.random = random;
+    }
+
+    Disk of(final int chunk) {
+        return all.values().stream()
+                .filter(disk -> disk.chunk == chunk)
+                .findAny()
+                .orElseThrow();
+    }
+
+    void run(final long timeMs) {
+        nowMs = timeMs;
+        final List<Step> due = steps.stream().filter(step -> step.atMs <= nowMs).toList();
+        steps.removeAll(due);
+        due.forEach(step -> step.action.run());
+    }
+
+    /** The caller was killed: nothing of it arrives any more. */
+    void forgetCalls() {
+        steps.clear();
+    }
+
+    @Override
+    public CompletableFuture<Long> copy(final Copy copy) {
+        copies.add(copy);
+        final Extent extent = copy.extent();
+        return later(() -> copy.sources().stream()
+                        .mapToLong(source -> reach(source).generation(extent.id()))
+                        .min()
+                        .orElseThrow())
+                .thenCompose(generation -> later(() -> {
+                    final Disk destination = reach(copy.destination());
+                    if (destination.refusesWrites || generation < extent.generation()) {
+                        throw new IllegalStateException("I/O error");
+                    }
+                    destination.put(extent.id(), generation);
+                    return generation;
+                }));
+    }
+
+    @Override
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
+        listings++;
+        return later(() -> reach(chunk).files.entrySet().stream()
+                .map(file -> new StoredSegment(file.getKey().extent, file.getKey().chunk, file.getValue()))
+                .toList());
+    }
+
+    @Override
+    public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
+        return later(() -> {
+            // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
+            deletions += reach(chunk).files.keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
+            return true;
+        });
+    }
+
+    private Disk reach(final Chunk chunk) {
+        final Disk disk = Objects.requireNonNull(all.get(chunk.port()));
+        if (!disk.isUp || disk.chunk != chunk.id()) {
+            throw new IllegalStateException("connection refused");
+        }
+        return disk;
+    }
+
+    private <T> CompletableFuture<T> later(final Supplier<T> effect) {
+        return pause().thenApply(_ -> effect.get()).thenCompose(result -> pause().thenApply(_ -> result));
+    }
+
+    private CompletableFuture<Boolean> pause() {
+        final CompletableFuture<Boolean> over = new CompletableFuture<>();
+        steps.add(new Step(nowMs + random.nextInt(longestMs), () -> over.complete(true)));
+        return over;
+    }
+}

@@ -1,0 +1,61 @@
+package io.stowage.client.keeper;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** An application's table. What was only raised is lost with a restart. */
+final class MemoryTable implements ExtentTable {
+    final Set<Long> deleted = new HashSet<>();
+    boolean isFull;
+
+    private final Map<Long, Extent> saved = new TreeMap<>();
+    private final Map<Long, Extent> extents = new TreeMap<>();
+
+    MemoryTable asOnDisk() {
+        final MemoryTable copy = new MemoryTable();
+        copy.saved.putAll(saved);
+        copy.extents.putAll(saved);
+        copy.deleted.addAll(deleted);
+        return copy;
+    }
+
+    void raise(final Extent extent) {
+        extents.put(extent.id(), extent);
+    }
+
+    @Override
+    public Collection<Extent> extents() {
+        return List.copyOf(extents.values());
+    }
+
+    @Override
+    public @Nullable Extent extent(final long id) {
+        return extents.get(id);
+    }
+
+    @Override
+    public void save(final Extent extent) throws IOException {
+        if (isFull) {
+            throw new IOException("no space left for the table");
+        }
+        saved.put(extent.id(), extent);
+        extents.put(extent.id(), extent);
+    }
+
+    @Override
+    public void remove(final long id) {
+        saved.remove(id);
+        extents.remove(id);
+    }
+
+    @Override
+    public boolean wasDeleted(final long id) {
+        return deleted.contains(id);
+    }
+}

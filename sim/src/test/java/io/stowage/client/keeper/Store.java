@@ -1,0 +1,367 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.frame.FrameSink;
+import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.client.keeper.MemoryDisks.Name;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.RulesLevel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A block store in one thread, on a clock of its own: the real engine, protocol and keeper, with table and disks in memory. Each disk is a node. */
+final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
+    static final long MIB = 1 << 20;
+    static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    static final ExtentKind REPLICAS = ExtentKind.replicas(THICK, MIB, 3);
+    static final long LOST_AFTER_MS = 60_000;
+    static final long COMPARE_MS = 120_000;
+    static final int EM = 7;
+
+    private static final long STEP_MS = 100;
+    private static final long KEEP_ALIVE_MS = 2_000;
+    private static final long DISK_BYTES = 200 * MIB;
+
+    final MemoryDisks disks;
+    final List<String> errors = new ArrayList<>();
+    final List<Chunk> heard = new ArrayList<>();
+    final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
+    MemoryTable table = new MemoryTable();
+    LocalEngine server;
+    Keeper keeper;
+    ExtentProtocol protocol;
+
+    /** The generation of the last write that was answered, by extent. */
+    private final Map<Long, Long> written = new HashMap<>();
+
+    private final Map<Integer, Long> fences = new HashMap<>();
+    private final Queue<UnsafeBuffer> toServer = new ArrayDeque<>();
+    private final Queue<UnsafeBuffer> toClient = new ArrayDeque<>();
+    private long nowMs;
+    private long session = 100;
+    private long lastExtent;
+    private long lastGeneration;
+    private boolean isConnected;
+
+    Store(final int diskCount, final Random random) {
+        disks = new MemoryDisks(random);
+        server = newServer();
+        for (int i = 0; i < diskCount; i++) {
+            addDisk();
+        }
+        keeper = newKeeper();
+        protocol = newProtocol();
+        connect();
+        await("the chunks are known", keeper::knowsChunks);
+    }
+
+    // The server and the disks
+    // ----------------------------------------------------------------------------------------------------
+
+    private LocalEngine newServer() {
+        final LocalEngine started = new LocalEngine(new Engine(Limits.small(), RulesLevel.NEWEST), 1_000_000 + nowMs)
+                .observe(this)
+                .start(1, 2, 3);
+        started.require(started.configure(operator, ConfigKey.EXTENT_BYTES, MIB));
+        started.require(started.configure(operator, ConfigKey.RECOVER_DELAY_MS, LOST_AFTER_MS));
+        return started;
+    }
+
+    /** The server has lost its state, and knows no disk until it {@link #register}s. */
+    void loseState() {
+        disconnect();
+        server.close();
+        server = newServer();
+        fences.clear();
+        connect();
+    }
+
+    Disk addDisk() {
+        final int port = disks.all.size() + 1;
+        disks.all.put(port, new Disk());
+        return register(port);
+    }
+
+    /** The disk at a port gets whatever id is next. */
+    Disk register(final int port) {
+        final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + port);
+        server.require(server.registerNode(operator.actFor(0), ip, "n" + port, "z", "r", ""));
+        server.require(server.registerChunk(operator, ip, port, "", DISK_BYTES, 0));
+        final Disk disk = Objects.requireNonNull(disks.all.get(port));
+        disk.chunk = server.registeredChunk();
+        fences.put(port, -1L);
+        keepAlive(port, disk);
+        return disk;
+    }
+
+    private void keepAlive(final int port, final Disk disk) {
+        if (disk.isUp && fences.containsKey(port)) {
+            final KeepAliveWriter keepAlive = server.keepAlive(operator.actFor(disk.chunk), fences.get(port));
+            keepAlive.tier(Tier.CAPACITY, DISK_BYTES);
+            if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
+                fences.put(port, server.fence());
+            }
+            operator.actFor(0);
+        }
+    }
+
+    BlockingQueries queries() {
+        return BlockingQueries.over((frame, length) -> {
+            server.address(new CommandHeaderEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH), operator);
+            server.send(operator.sessionId(), frame, length);
+            return server.reply();
+        });
+    }
+
+    // The session
+    // ----------------------------------------------------------------------------------------------------
+
+    private Keeper newKeeper() {
+        return new Keeper(
+                table,
+                disks,
+                TimeUnit.MILLISECONDS.toNanos(COMPARE_MS),
+                heard::add,
+                error -> errors.add(error.getMessage()));
+    }
+
+    private ExtentProtocol newProtocol() {
+        final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
+        return new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
+    }
+
+    /** The extent manager is killed, and starts with a table. */
+    void restart(final MemoryTable found) {
+        disconnect();
+        disks.forgetCalls();
+        heard.clear();
+        table = found;
+        keeper = newKeeper();
+        protocol = newProtocol();
+        connect();
+    }
+
+    void disconnect() {
+        if (isConnected) {
+            isConnected = false;
+            toServer.clear();
+            toClient.clear();
+            server.closeSession(session++);
+            protocol.onDisconnected();
+        }
+    }
+
+    void connect() {
+        if (!isConnected) {
+            isConnected = true;
+            protocol.onConnected(this);
+        }
+    }
+
+    @Override
+    public long offer(final DirectBuffer buffer, final int offset, final int length) {
+        toServer.add(copyOf(buffer, offset, length));
+        return 1;
+    }
+
+    @Override
+    public int maxFrameLength() {
+        return 8 << 10;
+    }
+
+    @Override
+    public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        if (sessionId == session) {
+            toClient.add(copyOf(buffer, offset, length));
+        }
+    }
+
+    @Override
+    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
+        if (isConnected && role == Role.EXTENT_MANAGER) {
+            toClient.add(copyOf(buffer, offset, length));
+        }
+    }
+
+    private static UnsafeBuffer copyOf(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return new UnsafeBuffer(bytes);
+    }
+
+    // Time
+    // ----------------------------------------------------------------------------------------------------
+
+    long nowNs() {
+        return TimeUnit.MILLISECONDS.toNanos(nowMs);
+    }
+
+    void pass(final long ms) {
+        for (final long endMs = nowMs + ms; nowMs < endMs; ) {
+            nowMs += STEP_MS;
+            server.tick(STEP_MS);
+            if (nowMs % KEEP_ALIVE_MS == 0) {
+                disks.all.forEach(this::keepAlive);
+            }
+            disks.run(nowMs);
+            for (UnsafeBuffer frame; (frame = toClient.poll()) != null; ) {
+                protocol.onFrame(frame, 0, frame.capacity(), nowNs());
+            }
+            for (UnsafeBuffer frame; (frame = toServer.poll()) != null; ) {
+                server.send(session, frame, frame.capacity());
+            }
+            protocol.poll(nowNs());
+            keeper.poll(protocol, nowNs());
+        }
+    }
+
+    void await(final String what, final BooleanSupplier isSo) {
+        for (final long endMs = nowMs + 10 * COMPARE_MS; !isSo.getAsBoolean(); pass(STEP_MS)) {
+            assertThat(nowMs)
+                    .as(() -> what + "; " + keeper.status() + ", " + table.extents())
+                    .isLessThan(endMs);
+        }
+    }
+
+    // The application
+    // ----------------------------------------------------------------------------------------------------
+
+    CompletableFuture<Extent> allocate(final ExtentKind kind) {
+        return keeper.allocate(++lastExtent, kind, nowNs());
+    }
+
+    /** New extents, each written once. */
+    List<Extent> fill(final int count, final ExtentKind kind) {
+        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            asked.add(allocate(kind));
+        }
+        await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
+        asked.forEach(each -> assertThat(write(each.join().id())).isTrue());
+        return asked.stream().map(each -> extent(each.join().id())).toList();
+    }
+
+    Extent extent(final long id) {
+        return Objects.requireNonNull(table.extent(id));
+    }
+
+    /** Answered where it leaves a segment to spare; else it is not made. It does not wait for copies. */
+    boolean write(final long id) {
+        final Extent extent = extent(id);
+        final List<Disk> reached = disks.all.values().stream()
+                .filter(disk -> extent.isCurrentOn(disk.chunk) && disk.isUp && !disk.refusesWrites)
+                .filter(disk -> disk.generation(id) >= extent.generation())
+                .toList();
+        if (reached.size() <= extent.kind().needed()) {
+            return false;
+        }
+        final Extent after = extent.withGeneration(++lastGeneration);
+        reached.forEach(disk -> disk.put(id, after.generation()));
+        try {
+            if (extent.generation() == 0) {
+                table.save(after);
+            }
+            table.raise(after);
+            for (final int chunk : extent.currentChunks()) {
+                if (reached.stream().noneMatch(disk -> disk.chunk == chunk)) {
+                    assertThat(keeper.markStale(id, chunk, nowNs())).isTrue();
+                }
+            }
+        } catch (final IOException notSaved) {
+            throw new UncheckedIOException(notSaved);
+        }
+        written.put(id, after.generation());
+        return true;
+    }
+
+    void delete(final long id) throws IOException {
+        table.deleted.add(id);
+        written.remove(id);
+        keeper.delete(protocol, id, nowNs());
+    }
+
+    // What has to hold
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Segments of an extent that the table counts on, and that have its last write. */
+    long goodSegments(final Extent extent) {
+        return disks.all.values().stream()
+                .filter(disk -> extent.isCurrentOn(disk.chunk))
+                .filter(disk -> disk.generation(extent.id()) == written.getOrDefault(extent.id(), 0L))
+                .count();
+    }
+
+    /** All extents are whole on disks that are up, these have nothing else, and the server counts just that. */
+    void awaitOrder() {
+        await("tables and disks agree", () -> keeper.status().equals(KeeperStatus.SETTLED) && isWhole() && isClean());
+        await("the server counts what the table has", this::isCounted);
+    }
+
+    boolean isWhole() {
+        return table.extents().stream()
+                .allMatch(extent -> goodSegments(extent) == extent.kind().segments()
+                        && extent.currentChunks().stream().allMatch(chunk -> disks.of(chunk).isUp));
+    }
+
+    private boolean isClean() {
+        for (final Disk disk : disks.all.values()) {
+            for (final Name name : disk.isUp ? disk.files.keySet() : List.<Name>of()) {
+                final Extent extent = table.extent(name.extent());
+                if (extent == null || !extent.isCurrentOn(disk.chunk)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean isCounted() {
+        for (final SpaceRow row : queries().space()) {
+            final long bytes = table.extentsOn(row.chunk()).stream()
+                    .mapToLong(extent -> extent.kind().segmentBytes())
+                    .sum();
+            if (row.tier() == Tier.CAPACITY && (row.allocated() != bytes || row.thick() != bytes)) {
+                return false;
+            }
+        }
+        return queries().slots().values().stream().allMatch(slots -> slots == 0);
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
