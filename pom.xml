@@ -28,8 +28,8 @@
     <module>server</module>
     <module>sim</module>
     <module>bench</module>
-    <module>tools</module>
     <module>examples</module>
+    <module>tools</module>
   </modules>
 
   <properties>

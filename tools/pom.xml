@@ -70,6 +70,13 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <!-- Its block store is tried on real servers and clusters. -->
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-examples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

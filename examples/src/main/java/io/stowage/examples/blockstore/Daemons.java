@@ -1,0 +1,101 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Disks;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Provision;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The way to the {@link StorageDaemon}s: reads and writes for the volumes, and the three calls that the keeper needs. */
+final class Daemons implements Disks {
+    private static final long TIMEOUT_SECONDS = 5;
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final int manager;
+
+    /** The daemon has less than the generation that was asked for. */
+    static final class StaleException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    Daemons(final int manager) {
+        this.manager = manager;
+    }
+
+    CompletableFuture<HttpResponse<byte[]>> read(
+            final Chunk chunk, final Extent extent, final int offset, final int length) {
+        return send(request(chunk, extent.id())
+                .header("Offset", String.valueOf(offset))
+                .header("Length", String.valueOf(length))
+                .header("Generation", String.valueOf(extent.generation())));
+    }
+
+    CompletableFuture<?> write(
+            final Chunk chunk, final Extent extent, final int offset, final byte[] data, final long nextGeneration) {
+        final boolean isThick = SpaceClass.provision(extent.kind().spaceClass()) == Provision.THICK;
+        return send(request(chunk, extent.id())
+                .header("Offset", String.valueOf(offset))
+                .header("Thick", String.valueOf(isThick ? Volume.EXTENT_BYTES : 0))
+                .header("Generation", String.valueOf(extent.generation()))
+                .header("Next-Generation", String.valueOf(nextGeneration))
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(data)));
+    }
+
+    @Override
+    public CompletableFuture<Long> copy(final Copy copy) {
+        return read(copy.sources().getFirst(), copy.extent(), 0, Volume.EXTENT_BYTES)
+                .thenCompose(source -> {
+                    final long generation =
+                            source.headers().firstValueAsLong("Generation").orElseThrow();
+                    return write(copy.destination(), copy.extent().withGeneration(0), 0, source.body(), generation)
+                            .thenApply(_ -> generation);
+                });
+    }
+
+    @Override
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
+        return send(request(chunk, ""))
+                .thenApply(answer -> text(answer)
+                        .lines()
+                        .map(line -> line.split(" ", -1))
+                        .map(words -> new StoredSegment(
+                                Long.parseLong(words[1]), Integer.parseInt(words[0]), Long.parseLong(words[2])))
+                        .toList());
+    }
+
+    @Override
+    public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
+        return send(request(chunk, extent).DELETE());
+    }
+
+    private HttpRequest.Builder request(final Chunk chunk, final Object extent) {
+        return HttpRequest.newBuilder(URI.create(
+                "http://" + chunk.ip() + ":" + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + extent));
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenApply(answer -> switch (answer.statusCode()) {
+                    case HttpURLConnection.HTTP_OK -> answer;
+                    case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();
+                    default -> throw new IllegalStateException(text(answer).strip());
+                });
+    }
+
+    private static String text(final HttpResponse<byte[]> answer) {
+        return new String(answer.body(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,113 @@
+package io.stowage.examples.blockstore;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The segments of one disk: a file each, in the folder {@code thin} or {@code thick}. It begins with the generation, and the data follows. */
+final class SegmentFiles {
+    private static final int HEADER_BYTES = Long.BYTES;
+
+    /** The cluster's {@code THIN_BLOCK_BYTES}. */
+    private static final long THIN_BLOCK_BYTES = 256 << 10;
+
+    private final Path directory;
+
+    SegmentFiles(final Path directory) {
+        this.directory = directory;
+    }
+
+    /** 0 for a segment that is not there. */
+    long generation(final String name) throws IOException {
+        if (!Files.exists(file(name))) {
+            return 0;
+        }
+        try (RandomAccessFile file = new RandomAccessFile(file(name).toFile(), "r")) {
+            return file.length() < HEADER_BYTES ? 0 : file.readLong();
+        }
+    }
+
+    /** Fewer bytes where the file ends: the rest was never written. */
+    byte[] read(final String name, final int offset, final int length) throws IOException {
+        if (!Files.exists(file(name))) {
+            return new byte[0];
+        }
+        try (RandomAccessFile file = new RandomAccessFile(file(name).toFile(), "r")) {
+            final byte[] data = new byte[Math.clamp(file.length() - HEADER_BYTES - offset, 0, length)];
+            file.seek(HEADER_BYTES + offset);
+            file.readFully(data);
+            return data;
+        }
+    }
+
+    void write(final String name, final int offset, final byte[] data, final long generation) throws IOException {
+        try (FileChannel file = FileChannel.open(file(name), WRITE)) {
+            write(file, offset, data, generation);
+        }
+    }
+
+    /** Makes a segment anew, whole or not at all. A thick one takes all its bytes now; 0: it is thin. */
+    void create(final String name, final int thickBytes, final int offset, final byte[] data, final long generation)
+            throws IOException {
+        final Path next = directory.resolve("next");
+        try (FileChannel file = FileChannel.open(next, CREATE, WRITE, TRUNCATE_EXISTING)) {
+            put(file, HEADER_BYTES, ByteBuffer.allocate(thickBytes));
+            write(file, offset, data, generation);
+        }
+        final Path folder = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
+        Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel names = FileChannel.open(folder, READ)) {
+            names.force(true);
+        }
+    }
+
+    void delete(final String name) throws IOException {
+        Files.deleteIfExists(file(name));
+    }
+
+    List<String> names() {
+        return Stream.concat(files("thin"), files("thick")).map(File::getName).toList();
+    }
+
+    /** Stowage counts thick segments by itself; what thin ones use, only the daemon knows. */
+    long thinBytes() {
+        return files("thin")
+                .mapToLong(file -> Math.ceilDiv(file.length() - HEADER_BYTES, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES)
+                .sum();
+    }
+
+    private Stream<File> files(final String folder) {
+        final File[] files = directory.resolve(folder).toFile().listFiles();
+        return files == null ? Stream.empty() : Stream.of(files);
+    }
+
+    private Path file(final String name) {
+        final Path thick = directory.resolve("thick").resolve(name);
+        return Files.exists(thick) ? thick : directory.resolve("thin").resolve(name);
+    }
+
+    private static void write(final FileChannel file, final int offset, final byte[] data, final long generation)
+            throws IOException {
+        put(file, HEADER_BYTES + offset, ByteBuffer.wrap(data));
+        put(file, 0, ByteBuffer.allocate(HEADER_BYTES).putLong(0, generation));
+        file.force(false);
+    }
+
+    private static void put(final FileChannel file, final long position, final ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            file.write(bytes, position + bytes.position());
+        }
+    }
+}

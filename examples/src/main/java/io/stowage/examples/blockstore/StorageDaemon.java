@@ -1,0 +1,139 @@
+package io.stowage.examples.blockstore;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.stowage.client.ChunkClient;
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageException;
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.chunk.ChunkMeasurement;
+import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.client.chunk.ChunkState;
+import io.stowage.codecs.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One disk: a chunk to Stowage, and segments over HTTP to the volume service. It knows nothing of replicas.
+ *
+ * <pre>
+ *  GET    /CHUNK/MANAGER/         a line for each segment of that extent manager: chunk, extent, generation
+ *  GET    /CHUNK/MANAGER/EXTENT   reads; headers Offset, Length, Generation
+ *  PUT    /CHUNK/MANAGER/EXTENT   writes; Offset, Generation, Next-Generation. With generation 0 it creates the segment anew, with Thick bytes
+ *  DELETE /CHUNK/MANAGER/EXTENT
+ * </pre>
+ *
+ * A segment that is older than the Generation asked for has missed a write, and is refused with 409.
+ */
+public final class StorageDaemon {
+    private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d*)");
+
+    private final Path directory;
+    private final SegmentFiles files;
+    private final long capacityBytes;
+    private final int chunk;
+    private final ChunkClient client;
+
+    private StorageDaemon(final String... args) throws IOException {
+        directory = Files.createDirectories(Path.of(args[2]));
+        files = new SegmentFiles(directory);
+        capacityBytes = Volume.parseSize(args[3]);
+        final int port = Integer.parseInt(args[6]);
+        client = ChunkClient.connect(new ChunkClient.Context()
+                .session(new SessionContext()
+                        .channel(args[0])
+                        .secretsFile(Path.of(args[1]))
+                        .incarnation(System.currentTimeMillis())
+                        .errorHandler(error -> System.err.println(error.getMessage())))
+                .registration(new ChunkRegistration(args[4], args[5], "zone-1", "rack-1", "", port, "", 0, 0))
+                .directory(directory)
+                .probe(this::measure));
+        chunk = client.chunk();
+        Http.serve(args[5], port, this::answer);
+        System.out.println("chunk " + chunk + " serves " + directory);
+    }
+
+    /** Runs until it is killed, or the server has no more use for it. */
+    public static void main(final String... args) throws InterruptedException {
+        if (args.length != 7) {
+            System.err.println("usage: StorageDaemon datagram:HOST:5708 SECRETS DIRECTORY SIZE NODE IP PORT");
+            System.exit(2);
+        }
+        try {
+            new StorageDaemon(args).keepAlive();
+        } catch (final StowageException | IOException | IllegalArgumentException failure) {
+            System.err.println(failure.getMessage());
+        }
+        System.exit(1);
+    }
+
+    private void keepAlive() throws InterruptedException {
+        while (client.state() != ChunkState.STOPPED && !client.isDiskGoneTold()) {
+            if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
+                client.diskGone(directory + " has lost its files");
+            }
+            client.poll();
+            Thread.sleep(50);
+        }
+        System.err.println("chunk " + chunk + " is lost or removed");
+    }
+
+    private void measure(final ChunkMeasurement measurement) {
+        measurement.tier(Tier.CAPACITY, capacityBytes, 0, files.thinBytes(), 0);
+    }
+
+    private synchronized byte[] answer(final HttpExchange request) throws IOException {
+        final Matcher path = PATH.matcher(request.getRequestURI().getPath());
+        if (!path.matches() || !path.group(1).equals(String.valueOf(chunk))) {
+            throw new IllegalArgumentException("this is chunk " + chunk + ": ask for /" + chunk + "/MANAGER/EXTENT");
+        }
+        final String ofManager = path.group(2) + "-";
+        if (path.group(3).isEmpty()) {
+            return list(ofManager);
+        }
+        // With the chunk's id in the name, a disk that comes back as another chunk keeps what it had.
+        final String name = ofManager + chunk + "-" + path.group(3);
+        final long generation = files.generation(name);
+        final long wanted = header(request, "Generation");
+        if (generation < wanted) {
+            throw new IllegalStateException("segment " + name + " is stale");
+        }
+        final int offset = (int) header(request, "Offset");
+        switch (request.getRequestMethod()) {
+            case "GET" -> {
+                request.getResponseHeaders().set("Generation", String.valueOf(generation));
+                return files.read(name, offset, (int) header(request, "Length"));
+            }
+            case "PUT" -> {
+                final byte[] data = request.getRequestBody().readAllBytes();
+                final long next = header(request, "Next-Generation");
+                if (wanted == 0) {
+                    files.create(name, (int) header(request, "Thick"), offset, data, next);
+                } else {
+                    files.write(name, offset, data, next);
+                }
+            }
+            case "DELETE" -> files.delete(name);
+            default -> throw new IllegalArgumentException("use GET, PUT or DELETE");
+        }
+        return new byte[0];
+    }
+
+    private byte[] list(final String ofManager) throws IOException {
+        final StringBuilder lines = new StringBuilder();
+        for (final String name : files.names()) {
+            if (name.matches(ofManager + "\\d+-\\d+")) {
+                lines.append(
+                        name.substring(ofManager.length()).replace('-', ' ') + " " + files.generation(name) + "\n");
+            }
+        }
+        return Http.text(lines.toString());
+    }
+
+    private static long header(final HttpExchange request, final String name) {
+        final String value = request.getRequestHeaders().getFirst(name);
+        return value == null ? 0 : Long.parseLong(value);
+    }
+}

@@ -1,0 +1,126 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.Segment;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Provision;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Volumes and extents: in memory, and in a file to which each change adds a line. A real one would keep them in a database.
+ *
+ * <pre>
+ *  volume ID NAME BYTES PROVISION
+ *  deleted VOLUME
+ *  extent ID PROVISION GENERATION CHUNK CHUNK CHUNK     a stale segment's chunk has a minus
+ *  removed EXTENT
+ * </pre>
+ */
+final class Table implements ExtentTable {
+    private final RandomAccessFile file;
+    private final Map<String, Volume> volumes = new TreeMap<>();
+    private final Set<Long> deleted = new HashSet<>();
+    private final Map<Long, Extent> extents = new HashMap<>();
+    private long length;
+
+    Table(final Path path) throws IOException {
+        file = new RandomAccessFile(path.toFile(), "rwd");
+        final String text = Files.readString(path);
+        // A line without its end was cut off by a crash, and never counted.
+        length = text.lastIndexOf('\n') + 1;
+        text.substring(0, (int) length).lines().forEach(this::apply);
+    }
+
+    Map<String, Volume> volumes() {
+        return volumes;
+    }
+
+    void add(final Volume volume) throws IOException {
+        append("volume " + volume.id() + " " + volume.name() + " " + volume.bytes() + " " + volume.provision());
+    }
+
+    void delete(final Volume volume) throws IOException {
+        append("deleted " + volume.id());
+    }
+
+    /** In memory only: a generation that a crash sets back is still one that all current segments have. */
+    void raise(final Extent written) {
+        extents.put(written.id(), written);
+    }
+
+    @Override
+    public Collection<Extent> extents() {
+        return List.copyOf(extents.values());
+    }
+
+    @Override
+    public @Nullable Extent extent(final long id) {
+        return extents.get(id);
+    }
+
+    @Override
+    public void save(final Extent extent) throws IOException {
+        final String chunks = extent.segments().stream()
+                .map(segment -> (segment.isStale() ? "-" : "") + segment.chunk())
+                .collect(Collectors.joining(" "));
+        final Provision provision = SpaceClass.provision(extent.kind().spaceClass());
+        append("extent " + extent.id() + " " + provision + " " + extent.generation() + " " + chunks);
+    }
+
+    @Override
+    public void remove(final long id) throws IOException {
+        append("removed " + id);
+    }
+
+    @Override
+    public boolean wasDeleted(final long id) {
+        return deleted.contains(Volume.volumeOf(id));
+    }
+
+    private void append(final String line) throws IOException {
+        file.setLength(length);
+        file.seek(length);
+        file.write(Http.text(line + "\n"));
+        length = file.length();
+        apply(line);
+    }
+
+    private void apply(final String line) {
+        final String[] words = line.split(" ", -1);
+        final long id = Long.parseLong(words[1]);
+        switch (words[0]) {
+            case "volume" ->
+                volumes.put(words[2], new Volume(id, words[2], Long.parseLong(words[3]), Provision.valueOf(words[4])));
+            case "deleted" -> {
+                volumes.values().removeIf(volume -> volume.id() == id);
+                deleted.add(id);
+            }
+            case "extent" -> {
+                final List<Segment> segments = Stream.of(words)
+                        .skip(4)
+                        .map(Integer::parseInt)
+                        .map(chunk -> new Segment(Math.abs(chunk), chunk < 0))
+                        .toList();
+                extents.put(
+                        id,
+                        new Extent(id, Volume.kind(Provision.valueOf(words[2])), Long.parseLong(words[3]), segments));
+            }
+            case "removed" -> extents.remove(id);
+            default -> throw new IllegalArgumentException("the table has a line that is not understood: " + line);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A virtual disk. The id of each extent is the volume's id and the extent's place in it.
+ *
+ * @param id the time at which it was made, so that none is given twice.
+ */
+record Volume(long id, String name, long bytes, Provision provision) {
+    static final int EXTENT_BYTES = 4 << 20;
+
+    private static final int INDEX_BITS = 20;
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,6}) ?([MGT])(I?B)?");
+
+    Volume {
+        if (!name.matches("[\\w.-]{1,64}")) {
+            throw new IllegalArgumentException("a volume's name has up to 64 letters, digits, dots and dashes");
+        }
+        if (bytes < 1 || bytes > (long) EXTENT_BYTES << INDEX_BITS) {
+            throw new IllegalArgumentException("a volume has 1M to 4T");
+        }
+    }
+
+    static ExtentKind kind(final Provision provision) {
+        return ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, provision, Priority.NORMAL), EXTENT_BYTES, 3);
+    }
+
+    static long volumeOf(final long extent) {
+        return extent >> INDEX_BITS;
+    }
+
+    static long parseSize(final String text) {
+        final Matcher size = SIZE.matcher(text.strip().toUpperCase(Locale.ROOT));
+        if (!size.matches()) {
+            throw new IllegalArgumentException("write a size as in 512M, 10G or 1T, not '" + text + "'");
+        }
+        return Long.parseLong(size.group(1)) << (20 + 10 * "MGT".indexOf(size.group(2)));
+    }
+
+    long extentAt(final long offset) {
+        return (id << INDEX_BITS) + offset / EXTENT_BYTES;
+    }
+}

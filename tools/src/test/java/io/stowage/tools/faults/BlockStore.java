@@ -1,0 +1,289 @@
+package io.stowage.tools.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.faults.FreePorts;
+import io.stowage.tools.Cli;
+import io.stowage.tools.Program;
+import io.stowage.tools.ServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
+
+/** The example's block store, each part a process of its own, on a server or cluster that runs. */
+final class BlockStore implements AutoCloseable {
+    static final int DISKS = 6;
+
+    private static final String PACKAGE = "io.stowage.examples.blockstore.";
+    private static final int REPLICAS = 3;
+    private static final long EXTENT_BYTES = 4 << 20;
+    private static final long THIN_BLOCK_BYTES = 256 << 10;
+
+    /** A node with its one disk. */
+    static final class Daemon {
+        final Path directory;
+        private final int number;
+        private ServerProcess process;
+
+        private Daemon(final Path directory, final int number, final ServerProcess process) {
+            this.directory = directory;
+            this.number = number;
+            this.process = process;
+        }
+
+        int chunk() {
+            try {
+                return Objects.requireNonNull(ChunkIdentity.read(directory)).chunk();
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        void kill() {
+            process.kill();
+        }
+
+        List<File> files(final String... folders) {
+            return Stream.of(folders)
+                    .map(folder -> directory.resolve(folder).toFile().listFiles())
+                    .filter(Objects::nonNull)
+                    .flatMap(Stream::of)
+                    .toList();
+        }
+    }
+
+    final List<Daemon> daemons = new ArrayList<>();
+
+    private final Path root;
+    private final Path serverDirectory;
+    private final String channel;
+    private final String datagrams;
+    private final int port = FreePorts.inARow(10);
+    private final HttpClient http = HttpClient.newHttpClient();
+    private ServerProcess volumes;
+    private int nodes;
+
+    /** The server's directory is one that {@code stowage init} has written. */
+    BlockStore(final Path root, final Path serverDirectory, final String channel, final String datagrams) {
+        this.root = root;
+        this.serverDirectory = serverDirectory;
+        this.channel = channel;
+        this.datagrams = datagrams;
+        order("config", "set", "EXTENT_BYTES", "4MiB");
+        // Shorter than a change of the leader may take.
+        order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5s");
+        for (int i = 0; i < DISKS; i++) {
+            addNode();
+        }
+        volumes = startVolumeService();
+    }
+
+    int nbdPort() {
+        return port + 1;
+    }
+
+    // Processes
+    // ----------------------------------------------------------------------------------------------------
+
+    void addNode() {
+        final Path directory = root.resolve("disk" + ++nodes);
+        daemons.add(new Daemon(directory, nodes, startDaemon(directory, nodes)));
+    }
+
+    void restart(final Daemon daemon) {
+        daemon.process = startDaemon(daemon.directory, daemon.number);
+    }
+
+    void killAndRestartVolumeService() {
+        volumes.kill();
+        volumes = startVolumeService();
+    }
+
+    private ServerProcess startDaemon(final Path directory, final int number) {
+        final String ip = "127.0." + (1 + number / 200) + "." + (1 + number % 200);
+        return start(
+                "StorageDaemon",
+                datagrams,
+                secrets("agent"),
+                directory.toString(),
+                "1G",
+                "node" + number,
+                ip,
+                String.valueOf(port + 3));
+    }
+
+    private ServerProcess startVolumeService() {
+        return start(
+                "VolumeService",
+                channel,
+                secrets("extent-manager"),
+                "1",
+                root.resolve("table").toString(),
+                String.valueOf(nbdPort()),
+                String.valueOf(port + 2));
+    }
+
+    /** As a service manager does it: whoever finds no server ends, and is started again. */
+    private ServerProcess start(final String main, final String... args) {
+        for (int tries = 1; ; tries++) {
+            final ServerProcess process = ServerProcess.start(
+                    List.of(), List.of("-XX:-AutoCreateSharedArchive"), Program.present(), PACKAGE + main, args);
+            try {
+                process.await(main.equals("VolumeService") ? "serves nbd" : " serves /");
+                return process;
+            } catch (final AssertionError ended) {
+                process.close();
+                if (tries == 10) {
+                    throw ended;
+                }
+            }
+        }
+    }
+
+    private String secrets(final String role) {
+        return serverDirectory.resolve("secrets." + role).toString();
+    }
+
+    // Orders
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Runs a command of Stowage until it succeeds. */
+    JsonNode order(final String... words) {
+        final List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--json", "--timeout", "30", "--dir", serverDirectory.toString()));
+        final Cli.Result[] last = new Cli.Result[1];
+        await(() -> {
+            last[0] = Cli.run(args.toArray(String[]::new));
+            return last[0].status() == 0 ? "" : String.join(" ", words) + ": " + last[0].err();
+        });
+        return Cli.parse(last[0].out());
+    }
+
+    /** Asks the volume service. */
+    String ask(final String method, final String path) {
+        try {
+            final HttpResponse<String> answer = http.send(
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + 2) + path))
+                            .method(method, HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            return answer.body();
+        } catch (final IOException | InterruptedException e) {
+            throw new AssertionError("the volume service does not answer: " + said(), e);
+        }
+    }
+
+    // What has to hold
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Waits until each extent has three files, no other file is there, the keeper has nothing to do, and Stowage counts what the disks have. */
+    void awaitOrder() {
+        await(this::filesInDisorder);
+        await(this::countsInDisorder);
+    }
+
+    /** The files of each extent, by its id. */
+    Map<String, List<File>> replicas() {
+        return daemons.stream()
+                .flatMap(daemon -> daemon.files("thin", "thick").stream())
+                .collect(Collectors.groupingBy(
+                        file -> file.getName().substring(file.getName().lastIndexOf('-') + 1),
+                        TreeMap::new,
+                        Collectors.toList()));
+    }
+
+    /** While nobody writes. */
+    void requireSameReplicas() throws IOException {
+        for (final List<File> files : replicas().values()) {
+            final byte[] first = Files.readAllBytes(files.getFirst().toPath());
+            for (final File other : files) {
+                assertThat(Arrays.equals(Files.readAllBytes(other.toPath()), first))
+                        .as("%s is as %s", other, files.getFirst())
+                        .isTrue();
+            }
+        }
+    }
+
+    private String filesInDisorder() {
+        for (final List<File> files : replicas().values()) {
+            if (files.size() != REPLICAS) {
+                return "an extent has these files: " + files + "; " + ask("GET", "/");
+            }
+        }
+        final String page = ask("GET", "/");
+        return page.contains(KeeperStatus.SETTLED.toString()) ? "" : page;
+    }
+
+    private String countsInDisorder() {
+        final Map<Integer, List<Long>> counted = new TreeMap<>();
+        for (final JsonNode row : order("chunk", "space")) {
+            final List<Long> figures = Stream.of("segments", "thick", "thinUsed", "thickRx", "thinRx")
+                    .map(name -> row.get(name).asLong())
+                    .toList();
+            if (figures.stream().anyMatch(figure -> figure != 0)) {
+                counted.put(row.get("chunk").asInt(), figures);
+            }
+        }
+        final Map<Integer, List<Long>> found = new TreeMap<>();
+        for (final Daemon daemon : daemons) {
+            final long segments = daemon.files("thin", "thick").size();
+            final long thinBytes = daemon.files("thin").stream()
+                    .mapToLong(file -> Math.ceilDiv(file.length() - Long.BYTES, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES)
+                    .sum();
+            if (segments > 0) {
+                found.put(
+                        daemon.chunk(),
+                        List.of(segments, daemon.files("thick").size() * EXTENT_BYTES, thinBytes, 0L, 0L));
+            }
+        }
+        return counted.equals(found) ? "" : "Stowage counts " + counted + ", the disks have " + found;
+    }
+
+    /** Waits until there is no complaint. */
+    void await(final Supplier<String> complaint) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
+        for (String last = complaint.get(); !last.isEmpty(); last = complaint.get()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError(last + "\n" + said());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(700));
+        }
+    }
+
+    /** The last words of the volume service. */
+    String said() {
+        final List<String> lines = volumes == null ? List.of() : volumes.said();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+    }
+
+    @Override
+    public void close() {
+        // In order, so that it takes its shared memory with it.
+        volumes.terminate();
+        daemons.forEach(daemon -> daemon.process.close());
+        volumes.awaitExit();
+        CloseHelper.close(http);
+    }
+}

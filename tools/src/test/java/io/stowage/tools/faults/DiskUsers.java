@@ -1,0 +1,199 @@
+package io.stowage.tools.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Three users of a {@link BlockStore}, each with a volume, who write and check their bytes in rounds: fio, qemu-io, and a file system that is copied there and back. */
+final class DiskUsers implements AutoCloseable {
+    private static final List<String> PROGRAMS =
+            List.of("fio", "qemu-io", "qemu-img", "qemu-nbd", "nbdcopy", "mke2fs", "e2fsck");
+    private static final int PATTERN_BYTES = 24 << 20;
+
+    private final Path root;
+    private final BlockStore store;
+    private final byte[] patterns = new byte[PATTERN_BYTES];
+    private final CountDownLatch end = new CountDownLatch(1);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Future<Integer>> users = new ArrayList<>();
+    private final Process relay;
+
+    private interface Round {
+        void run(Random random) throws IOException, InterruptedException;
+    }
+
+    DiskUsers(final Path root, final BlockStore store, final long seed) throws IOException {
+        this.root = root;
+        this.store = store;
+        store.ask("PUT", "/fio/24M");
+        store.ask("PUT", "/patterns/24M/thick");
+        store.ask("PUT", "/image/8M");
+        // As a virtual machine does, fio goes through QEMU, which connects again when the volume service is back.
+        relay = new ProcessBuilder(
+                        "qemu-nbd", "--persistent", "--socket", socket().toString(), "--image-opts", volume("fio"))
+                .redirectErrorStream(true)
+                .redirectOutput(root.resolve("relay.log").toFile())
+                .start();
+        store.await(() -> Files.exists(socket()) ? "" : "qemu-nbd does not listen");
+        users.add(threads.submit(rounds(this::verifyWithFio, seed, 0)));
+        users.add(threads.submit(rounds(this::writePatterns, seed + 1, 2)));
+        users.add(threads.submit(rounds(this::copyAFileSystem, seed + 2, 8)));
+    }
+
+    /** The programs that this machine lacks. */
+    static List<String> missing() {
+        return PROGRAMS.stream().filter(name -> find(name).isEmpty()).toList();
+    }
+
+    /** Throws what has stopped one of them. */
+    void requireWell() throws InterruptedException, ExecutionException {
+        for (final Future<Integer> user : users) {
+            if (user.isDone()) {
+                user.get();
+            }
+        }
+    }
+
+    /** Lets each end its round, and reads once more all that the patterns should be; gives the rounds of each. */
+    List<Integer> finish() throws InterruptedException, ExecutionException, IOException {
+        end.countDown();
+        final List<Integer> rounds = new ArrayList<>();
+        for (final Future<Integer> user : users) {
+            rounds.add(user.get());
+        }
+        final Path copy = root.resolve("patterns.copy");
+        run("nbdcopy", "nbd://127.0.0.1:" + store.nbdPort() + "/patterns", copy.toString());
+        assertThat(Arrays.mismatch(Files.readAllBytes(copy), patterns))
+                .as("first wrong byte")
+                .isNegative();
+        return rounds;
+    }
+
+    private Callable<Integer> rounds(final Round round, final long seed, final int pauseSeconds) {
+        return () -> {
+            final Random random = new Random(seed);
+            int rounds = 0;
+            do {
+                round.run(random);
+                rounds++;
+            } while (!end.await(pauseSeconds, TimeUnit.SECONDS));
+            return rounds;
+        };
+    }
+
+    private void verifyWithFio(final Random random) throws IOException, InterruptedException {
+        run(
+                "fio",
+                "--name=verify",
+                "--ioengine=nbd",
+                "--uri=nbd+unix:///?socket=" + socket(),
+                "--rw=randwrite",
+                "--bs=32k",
+                "--size=24m",
+                "--io_size=4m",
+                "--rate_iops=25",
+                "--randseed=" + random.nextInt(1 << 30),
+                "--verify=crc32c",
+                "--verify_fatal=1",
+                "--verify_state_save=0");
+    }
+
+    /** At any byte, and across the ends of extents. What is read was written in any round before. */
+    private void writePatterns(final Random random) throws IOException, InterruptedException {
+        final List<String> command = new ArrayList<>(List.of("qemu-io", "--image-opts", volume("patterns")));
+        for (int i = 0; i < 6; i++) {
+            final int length = 1 + random.nextInt(200_000);
+            final int offset = random.nextInt(PATTERN_BYTES - length);
+            final int pattern = 1 + random.nextInt(255);
+            Arrays.fill(patterns, offset, offset + length, (byte) pattern);
+            command.addAll(List.of("-c", "write -q -P " + pattern + " " + offset + " " + length));
+
+            final int from = random.nextInt(PATTERN_BYTES);
+            int to = from;
+            while (to < PATTERN_BYTES && to - from < 200_000 && patterns[to] == patterns[from]) {
+                to++;
+            }
+            command.addAll(
+                    List.of("-c", "read -q -P " + Byte.toUnsignedInt(patterns[from]) + " " + from + " " + (to - from)));
+        }
+        assertThat(run(command.toArray(String[]::new))).isEmpty();
+    }
+
+    private void copyAFileSystem(final Random random) throws IOException, InterruptedException {
+        final Path files = Files.createDirectories(root.resolve("files"));
+        final byte[] bytes = new byte[500_000];
+        random.nextBytes(bytes);
+        Files.write(files.resolve("file" + random.nextInt(8)), bytes);
+        final Path there = root.resolve("there.img");
+        final Path back = root.resolve("back.img");
+        Files.deleteIfExists(there);
+        run("mke2fs", "-q", "-t", "ext4", "-d", files.toString(), there.toString(), "8M");
+        run("qemu-img", "convert", "-n", "-f", "raw", there.toString(), "--target-image-opts", volume("image"));
+        run("qemu-img", "convert", "--image-opts", volume("image"), "-O", "raw", back.toString());
+        assertThat(Files.mismatch(there, back)).as("first wrong byte").isNegative();
+        run("e2fsck", "-fn", back.toString());
+    }
+
+    private String volume(final String name) {
+        return "driver=nbd,server.type=inet,server.host=127.0.0.1,server.port=" + store.nbdPort() + ",export=" + name
+                + ",reconnect-delay=300,open-timeout=300";
+    }
+
+    private Path socket() {
+        return root.resolve("fio.sock");
+    }
+
+    private String run(final String... command) throws IOException, InterruptedException {
+        final List<String> words = new ArrayList<>(List.of(command));
+        words.set(0, find(command[0]));
+        final Path log = Files.createTempFile(root, command[0], ".log");
+        final Process process = new ProcessBuilder(words)
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            final int status = process.waitFor();
+            final String said = Files.readString(log, StandardCharsets.ISO_8859_1);
+            assertThat(status).as("%s: %s", words, said).isZero();
+            Files.delete(log);
+            return said;
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    /** The programs for file systems are not on every user's path. Empty where there is none. */
+    private static String find(final String program) {
+        return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+        relay.destroyForcibly();
+    }
+}
