@@ -20,6 +20,7 @@ final class Segment {
     private boolean wasThick;
     private boolean isForgotten;
     private long reposition;
+    private boolean isCounted;
     private List<Integer> readFrom = List.of();
 
     Segment(final int chunk, final int spaceClass, final int width, final long bytes, final long version) {
@@ -50,12 +51,18 @@ final class Segment {
     /** Tells by which number the copy ends, and which chunks are read for it. */
     Segment runs(final long number, final List<Integer> sources) {
         reposition = number;
+        isCounted = true;
         readFrom = sources;
         return this;
     }
 
     /** Number of the copy that runs; 0: none that holds slots. */
     long reposition() {
+        return isCounted ? number() : 0;
+    }
+
+    /** Number of the copy that runs, as its extent manager knows it: also where the engine has forgotten it. */
+    long number() {
         return isRx ? reposition : 0;
     }
 
@@ -124,7 +131,7 @@ final class Segment {
     /** Once forgotten, the slots of a copy are not counted again. */
     void forgotten(final boolean isSo) {
         isForgotten = isSo;
-        reposition = isSo ? 0 : reposition;
+        isCounted &= !isSo;
     }
 
     boolean isThin() {

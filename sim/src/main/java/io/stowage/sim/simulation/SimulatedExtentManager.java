@@ -470,7 +470,7 @@ final class SimulatedExtentManager implements ExtentListener {
                 .cluster(SimulatedServer.CLUSTER_HIGH, SimulatedServer.CLUSTER_LOW);
         final ExtentProtocol started = new ExtentProtocol(workload.settings(), ledger, identity, voice);
         for (final Segment segment : table.segments()) {
-            started.preloadReposition(segment.reposition(), segment.chunk, segment.spaceClass(), segment.bytes);
+            started.preloadReposition(segment.number(), segment.chunk, segment.spaceClass(), segment.bytes);
         }
         if (!world.makes(Mistake.FORGOTTEN_COMMANDS)) {
             commands.preload(started);
