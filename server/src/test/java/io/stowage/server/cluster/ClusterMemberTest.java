@@ -3,7 +3,9 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.Aeron;
 import io.aeron.security.AuthenticationException;
+import io.aeron.status.HeartbeatTimestamp;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -16,6 +18,7 @@ import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.ServerException;
 import io.stowage.server.ServerSummary;
 import io.stowage.server.journal.JournalVerifier;
@@ -28,10 +31,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -390,6 +396,46 @@ class ClusterMemberTest {
                     .hasMessageContaining("the journal differs from the cluster's log at position")
                     .hasMessageContaining("move 'journal' and 'snapshots' out of the directory");
         }
+    }
+
+    /** As after a stand-still: the service's client of Aeron ends by itself, and waits for the service to end. */
+    @Test
+    void shouldEndWithoutWaitingForItselfWhereTheMediaDriverGivesItsServiceUp() {
+        final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
+            // given
+            final ClusterMember member = cluster.start(0, cluster.context(0).errorHandler(errors::add));
+            cluster.awaitLeader();
+
+            // when
+            try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(member.aeronDirectoryName()))) {
+                cluster.await(
+                        () -> dropHeartbeatOfService(aeron.countersReader()), "the service gives no sign of life");
+            }
+            while (member.isRunning()) {
+                IdleStrategyKind.SLEEP.create().idle();
+            }
+            cluster.stop(0);
+
+            // then
+            assertThat(errors)
+                    .map(error -> String.valueOf(error.getMessage()))
+                    .anyMatch(message -> message.contains("unexpected close of heartbeat"))
+                    .noneMatch(message -> message.contains("awaiting abort latch"));
+        }
+    }
+
+    /** Whether the counter with the client's signs of life was there, and is no longer to be found, as when the driver has timed it out. */
+    private static boolean dropHeartbeatOfService(final CountersReader counters) {
+        final boolean[] isDropped = {false};
+        counters.forEach((id, type, key, label) -> {
+            if (type == HeartbeatTimestamp.HEARTBEAT_TYPE_ID && label.contains("name=clustered-service")) {
+                counters.metaDataBuffer()
+                        .putIntVolatile(CountersReader.metaDataOffset(id) + CountersReader.TYPE_ID_OFFSET, 0);
+                isDropped[0] = true;
+            }
+        });
+        return isDropped[0];
     }
 
     @Test

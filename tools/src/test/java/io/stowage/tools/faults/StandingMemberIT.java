@@ -41,7 +41,8 @@ class StandingMemberIT {
             assertThat(process.awaitExit()).as("%s", process.output()).isEqualTo(1);
             assertThat(String.join("\n", process.output()))
                     .contains("Aeron Cluster ended this member by itself")
-                    .contains("Start it again");
+                    .contains("Start it again")
+                    .doesNotContain("failed to close due to timeout");
             fleet.start(member);
             fleet.awaitCaughtUp();
             fleet.stop();

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.start;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
@@ -210,7 +211,8 @@ public final class MemberAssembly implements AutoCloseable {
                 errors,
                 () -> journalFault));
         joined.keep(() -> host.summarise(engine));
-        joined.keep(ClusteredServiceContainer.launch(containerContext(engine, journal)));
+        final Aeron client = joined.keep(ServiceClient.connect(ctx.media().aeronDirectoryName(), errors));
+        joined.keep(ClusteredServiceContainer.launch(containerContext(client, engine, journal)));
         return joined.keep(ConsensusModule.launch(consensusContext(errors)));
     }
 
@@ -302,8 +304,11 @@ public final class MemberAssembly implements AutoCloseable {
                 .errorHandler(errors);
     }
 
-    private ClusteredServiceContainer.Context containerContext(final Engine engine, final MemberJournal journal) {
+    private ClusteredServiceContainer.Context containerContext(
+            final Aeron client, final Engine engine, final MemberJournal journal) {
         return new ClusteredServiceContainer.Context()
+                .aeron(client)
+                .ownsAeronClient(true)
                 .aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
                 .clusterDir(directory(CLUSTER))
