@@ -78,9 +78,9 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.isLeader();
     }
 
-    /** Who leads, as far as this member has heard: id of the leader of the newest term in its log; {@link #NO_LEADER} before the first. */
+    /** Who leads, as far as this member has heard: id of the leader of the newest term that it knows; {@link #NO_LEADER} before the first. */
     public int leaderMember() {
-        return assembly.figures().leaderMember();
+        return assembly.leaderMember();
     }
 
     /** How far its state has come: position of the last entry applied, bytes, as a standalone server counts it. */

@@ -49,6 +49,7 @@ class MissingMembersTest {
                 // then
                 assertThat(cluster.awaitLeader().memberId()).isNotIn(missing);
                 registerNodes(operator, 1 + NODES);
+                assertThat(operator.isAnsweredInTheRunningTerm()).isTrue();
                 assertThat(em.insist(em.frames::connectEm)).isEqualTo(ResultCode.OK);
 
                 // when

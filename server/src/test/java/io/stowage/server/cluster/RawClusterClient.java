@@ -2,6 +2,7 @@ package io.stowage.server.cluster;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.CredentialsSupplier;
@@ -44,6 +45,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     private final Deque<UnsafeBuffer> received = new ArrayDeque<>();
     private final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
     private @Nullable AeronCluster cluster;
+    private long termOfLastFrame;
     private long nextKeepAliveNs;
     private Role role = Role.OPERATOR;
     private int sender;
@@ -199,6 +201,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
             final int offset,
             final int length,
             final Header header) {
+        termOfLastFrame = buffer.getLong(offset - SessionMessageHeaderDecoder.BLOCK_LENGTH);
         final byte[] copy = new byte[length];
         buffer.getBytes(offset, copy);
         final UnsafeBuffer frame = new UnsafeBuffer(copy);
@@ -262,6 +265,11 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
             throw new AssertionError("not a session event: template " + templateOf(frame));
         }
         return new SessionEventDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
+    }
+
+    /** Whether Aeron's header of the last frame names the term that runs. */
+    boolean isAnsweredInTheRunningTerm() {
+        return termOfLastFrame == cluster().leadershipTermId();
     }
 
     private AeronCluster cluster() {

@@ -80,10 +80,10 @@ public final class MemberCore implements AutoCloseable {
         return current == null ? 0 : current.commitPosition();
     }
 
-    /** Whether it takes part in an election. */
-    public boolean isElecting() {
+    /** Whether it leads or follows: it takes part, and its election is over. */
+    public boolean hasLeader() {
         final ConsensusCounters current = counters;
-        return current != null && current.isElecting();
+        return current != null && !current.isElecting();
     }
 
     /** Snapshots that the consensus module has finished since this member joined. */

@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.RecoveryState;
 import io.aeron.logbuffer.Header;
 import io.stowage.codecs.ChunkFramesDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
@@ -47,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,6 +130,7 @@ public final class StowageService implements ClusteredService {
             coordinator = new MemberCoordinator(ctx, host, engine, sessions, begun, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
+                leadershipTermId = termOfSnapshot(started);
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
@@ -571,6 +574,14 @@ public final class StowageService implements ClusteredService {
                     "the cluster's snapshot is of cluster " + found + ", this member of " + ctx.clusterId()
                             + "; set server.cluster-id to the snapshot's, or take the snapshot of this cluster");
         }
+    }
+
+    /** The event that began it lies before the snapshot, and is not replayed. Known while the service starts. */
+    private static long termOfSnapshot(final Cluster starting) {
+        final CountersReader counters = starting.aeron().countersReader();
+        return RecoveryState.getLeadershipTermId(
+                counters,
+                RecoveryState.findCounterId(counters, starting.context().clusterId()));
     }
 
     private void publishFigures() {

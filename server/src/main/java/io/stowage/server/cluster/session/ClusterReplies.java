@@ -80,9 +80,12 @@ public final class ClusterReplies implements ReplySink {
         return isLeading;
     }
 
-    /** The term that frames name from now on. */
+    /** The term that frames name from now on. A new leader reads it in the log after it has begun to answer. */
     public void leadershipTermId(final long value) {
         leadershipTermId = value;
+        for (int i = 0; i < sessions.size(); i++) {
+            sessions.at(i).leadershipTermId(value);
+        }
     }
 
     /** The time of the log that frames name from now on. */

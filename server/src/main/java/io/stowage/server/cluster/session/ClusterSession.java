@@ -122,6 +122,10 @@ public final class ClusterSession implements Speaker {
         mustEnd = false;
     }
 
+    void leadershipTermId(final long value) {
+        headerEncoder.leadershipTermId(value);
+    }
+
     void timestampMs(final long value) {
         headerEncoder.timestamp(value);
     }

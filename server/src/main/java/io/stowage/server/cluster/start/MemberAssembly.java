@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.ClusterMembership;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.Cluster;
@@ -40,6 +41,7 @@ import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
 import io.stowage.server.cluster.service.MemberFailure;
 import io.stowage.server.cluster.service.MemberFigures;
@@ -173,7 +175,7 @@ public final class MemberAssembly implements AutoCloseable {
         if (!core.isIn()) {
             return "another member to lead, before it joins again";
         }
-        if (figures.leaderMember() == MemberFigures.NO_LEADER || core.isElecting()) {
+        if (!core.hasLeader()) {
             return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
         }
         final long behind = core.commitPosition() - figures.logPosition();
@@ -247,6 +249,17 @@ public final class MemberAssembly implements AutoCloseable {
 
     public boolean isLeader() {
         return isRunning() && figures.role() == Cluster.Role.LEADER;
+    }
+
+    /** The log names a leader where its term begins. A member that started from a later snapshot has to ask its consensus module. */
+    public int leaderMember() {
+        final int logged = figures.leaderMember();
+        final ClusterMembership asked = logged == MemberFigures.NO_LEADER && core.hasLeader()
+                ? MembersQuery.ask(
+                        directory(CLUSTER),
+                        TimeUnit.NANOSECONDS.toMillis(ctx.elections().electionTimeoutNs()))
+                : null;
+        return asked == null ? logged : asked.leaderMemberId;
     }
 
     public long commitPosition() {
