@@ -168,9 +168,9 @@ final class LeaderSearch implements AutoCloseable {
         return isReached ? members.ingressEndpoint(firstAlone + alone++) : members.ingressEndpoints();
     }
 
-    /** The last question has what is left, so that there is none for which no time is left. */
+    /** The last question has what is left, so that there is none for which no time is left. Aeron throws at a time that is over. */
     private long patience(final long leftNs) {
-        return leftNs < 2 * patienceNs ? leftNs : patienceNs;
+        return leftNs < 2 * patienceNs ? Math.max(1, leftNs) : patienceNs;
     }
 
     private String noLeaderText() {

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /** A command failed; the message is one line that says what is wrong and what to do. Ends the program with status 1. */
-public final class ToolException extends RuntimeException {
+public class ToolException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -158,6 +158,15 @@ class ServeTest {
     }
 
     @Test
+    void shouldTellProgramsThatNoServerRuns() {
+        final Cli.Result health = Cli.run("health", "--json", "--dir", scratch.toString(), "--connect", "ipc");
+
+        assertThat(health.complaint(ExitCode.FAILED)).startsWith("stowage: no server runs on ");
+        assertThat(Cli.parse(health.out()).at("/health").asString()).isEqualTo("error");
+        assertThat(Cli.parse(health.out()).at("/findings/0/code").asString()).isEqualTo("NO_ANSWER");
+    }
+
+    @Test
     void shouldSayThatNoServerRuns() {
         assertThat(Cli.run("status", "--dir", scratch.toString(), "--connect", "ipc")
                         .complaint(ExitCode.FAILED))

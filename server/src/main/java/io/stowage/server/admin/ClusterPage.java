@@ -54,7 +54,7 @@ final class ClusterPage {
     void addFindings() {
         final List<Finding> found =
                 Diagnosis.of(Observation.of(state, List.of())).findings();
-        for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.MEMBER_SILENT))) {
+        for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.NO_ANSWER, HealthCode.MEMBER_SILENT))) {
             for (final Level level : code.levels()) {
                 final boolean isFound = found.stream().anyMatch(each -> each.code() == code && each.level() == level);
                 page.add(Metrics.FINDING, isFound ? 1 : 0, code.name(), level.toString());

@@ -1,6 +1,5 @@
 package io.stowage.server.health;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HeadroomRow;
@@ -38,7 +37,7 @@ public record Diagnosis(List<Finding> findings) {
 
     public static Diagnosis of(final Observation seen) {
         final List<Finding> findings = new ArrayList<>();
-        addMembers(findings, seen.members());
+        Silence.ofMembers(seen.members()).ifPresent(findings::add);
         if (seen.clockApartMs() > CLOCKS_APART_MS) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
@@ -70,31 +69,6 @@ public record Diagnosis(List<Finding> findings) {
         page.put("health", level());
         page.put("findings", findings.stream().map(Finding::json).toList());
         return page;
-    }
-
-    private static void addMembers(final List<Finding> findings, final List<MemberAnswer> members) {
-        final List<Concern> silent = members.stream()
-                .filter(member -> !member.isHeard())
-                .map(member -> Concern.of("member", member.member(), member.endpoint()))
-                .toList();
-        if (silent.isEmpty()) {
-            return;
-        }
-        final long heard = members.stream().filter(MemberAnswer::isHeard).count();
-        final long spare = heard - (members.size() / 2 + 1);
-        final String left;
-        if (spare < 0) {
-            left = "no majority is";
-        } else if (spare == 0) {
-            left = "the cluster stops if it loses one more";
-        } else {
-            left = "the cluster can lose " + spare + " more";
-        }
-        findings.add(new Finding(
-                HealthCode.MEMBER_SILENT,
-                spare < 0 ? Level.ERROR : Level.WARN,
-                Figures.count(silent.size(), "member") + " of " + members.size() + " not heard of; " + left,
-                silent));
     }
 
     private static void addTroubles(final List<Finding> findings, final Observation seen) {

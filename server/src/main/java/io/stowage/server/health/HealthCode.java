@@ -7,6 +7,11 @@ import java.util.List;
  * {@code docs/health.md} is made of them.
  */
 public enum HealthCode {
+    /** Only a client can find it. */
+    NO_ANSWER(
+            "The server does not answer, or the cluster does not although a majority of its members runs. Nothing else is known.",
+            "see that it runs, that this machine reaches it, and that members reach each other; a busy one needs a longer --timeout",
+            Level.ERROR),
     /** Members do not answer. */
     MEMBER_SILENT(
             "A member of the cluster does not answer. Error: no majority does, and the cluster stands still.",

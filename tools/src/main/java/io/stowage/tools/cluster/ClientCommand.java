@@ -1,16 +1,21 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.MemberAnswer;
+import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.MemberRow;
+import io.stowage.codecs.ResultCode;
+import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.connect.NoAnswerException;
 import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.output.Terminal;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -33,12 +38,33 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         check();
-        try (ServerConnection connection = connect.open();
-                BlockingOperator operator = connect.operator(connection)) {
+        try (ServerConnection connection = open()) {
             opened = connection;
-            return run(operator);
+            try (BlockingOperator operator = connect.operator(connection)) {
+                return run(operator);
+            } catch (final NoAnswerException e) {
+                throw unanswered(e);
+            } catch (final StowageException e) {
+                throw e.result() == ResultCode.NULL_VAL ? unanswered(e) : e;
+            }
         }
     }
+
+    private ServerConnection open() {
+        try {
+            return connect.open();
+        } catch (final NoAnswerException e) {
+            throw unanswered(e);
+        }
+    }
+
+    private RuntimeException unanswered(final RuntimeException failure) {
+        onNoAnswer(() -> Unanswered.diagnose(connect, opened, String.valueOf(failure.getMessage())));
+        return failure;
+    }
+
+    /** The server gives no answer, and the command is about to fail. Finding out why takes seconds. */
+    void onNoAnswer(final Supplier<Diagnosis> diagnosis) {}
 
     /** Refuses wrong arguments before anybody is spoken to. */
     protected void check() {}

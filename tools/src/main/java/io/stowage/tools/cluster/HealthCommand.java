@@ -12,6 +12,7 @@ import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "health",
         description = {
             "Tell what is wrong with the cluster: a code that stays the same in all versions, whom it concerns, and the command that helps.",
-            "Status 0 whatever it finds, unless --check is given."
+            "Status 0 whatever it finds, unless --check is given. Without an answer it tells who is silent, and ends with 1."
         })
 public final class HealthCommand extends ClientCommand {
     private static final int NAMED = 5;
@@ -63,12 +64,16 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        output.show(() -> page(operator), operator::poll);
+        output.show(() -> page(Diagnosis.of(observe(operator))), operator::poll);
         return check && level != Level.OK ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private Page page(final BlockingOperator operator) {
-        final Diagnosis diagnosis = Diagnosis.of(observe(operator));
+    @Override
+    void onNoAnswer(final Supplier<Diagnosis> diagnosis) {
+        output.showOnce(page(diagnosis.get()));
+    }
+
+    private Page page(final Diagnosis diagnosis) {
         level = diagnosis.level();
         final int named = all || amount != null ? Integer.MAX_VALUE : NAMED;
         return new Page() {

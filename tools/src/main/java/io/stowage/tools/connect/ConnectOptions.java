@@ -80,9 +80,15 @@ public final class ConnectOptions {
     public ServerConnection open() {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
-        final Settings settings = Settings.load(
-                directory.configurationFile(path), Stowage.of(spec).overrides());
+        final Settings settings = settings();
         return ServerConnection.open(target(path, settings), timeoutNs, secrets(path, settings), clusterId);
+    }
+
+    /** The configuration of this machine's server or member, or of a client. */
+    public Settings settings() {
+        return Settings.load(
+                directory.configurationFile(directory.ofServerOrMember()),
+                Stowage.of(spec).overrides());
     }
 
     /** Whether a server was named, for commands that also work without one: true with {@code --connect}. */
@@ -105,10 +111,14 @@ public final class ConnectOptions {
         if (told.isEmpty()) {
             directory.requireThere();
         }
-        final String driver = Optional.of(settings.string(Key.MEDIA_AERON_DIRECTORY))
+        return Target.choose(told, path, aeronDirectory(path, settings));
+    }
+
+    /** Where the server or member of a data directory has its media driver. */
+    public static String aeronDirectory(final Path path, final Settings settings) {
+        return Optional.of(settings.string(Key.MEDIA_AERON_DIRECTORY))
                 .filter(name -> !name.isEmpty())
                 .orElseGet(() -> MediaContext.defaultAeronDirectoryName(path));
-        return Target.choose(told, path, driver);
     }
 
     /**

@@ -74,7 +74,7 @@ public final class ServerConnection implements AutoCloseable {
             return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron);
         } catch (final AeronException e) {
             CloseHelper.close(own);
-            throw new ToolException(
+            throw new NoAnswerException(
                     target.name() + " does not answer in " + directory + "; if it is starting, try again in a moment",
                     e);
         }
@@ -159,7 +159,9 @@ public final class ServerConnection implements AutoCloseable {
                 ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + " ms; check that it runs and can reach this machine, or raise --timeout"
                 : target.name() + ": " + failure.getMessage();
-        return new ToolException(message, failure);
+        return failure.result() == ResultCode.NULL_VAL
+                ? new NoAnswerException(message, failure)
+                : new ToolException(message, failure);
     }
 
     @Override

@@ -72,7 +72,7 @@ record Target(String channel, @Nullable String aeronDirectory, String name, Path
                 return new Target(Protocol.IPC_CHANNEL, aeronDirectory, "the server of " + directory, directory);
             }
             if (isLocal) {
-                throw new ToolException(
+                throw new NoAnswerException(
                         "no server runs on " + directory + "; start one with 'stowage up' or 'stowage serve'");
             }
         }
@@ -95,7 +95,7 @@ record Target(String channel, @Nullable String aeronDirectory, String name, Path
         final String endpoint =
                 (host.indexOf(':') >= 0 && !host.startsWith("[") ? '[' + host + ']' : host) + ':' + port;
         if (nobodyListens(host, port)) {
-            throw new ToolException(
+            throw new NoAnswerException(
                     isDefault
                             ? "no server runs on " + directory + " or listens on " + endpoint
                                     + "; start one with 'stowage up', or name one with --connect HOST:PORT"

@@ -55,19 +55,20 @@ public final class OutputOptions {
                     spec.commandLine(),
                     "--watch takes at least " + WATCH_MIN_SECONDS + " seconds, not " + watchSeconds);
         }
-        final Terminal terminal = Stowage.of(spec).terminal();
         do {
-            final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();
-            final Page current = page.get();
-            if (watchSeconds > 0) {
-                terminal.clear();
-            }
-            terminal.line(
-                    json
-                            ? watchSeconds > 0 ? Json.line(current.json()) : Json.page(current.json())
-                            : current.text(look));
-            terminal.flush();
+            showOnce(page.get());
         } while (watchSeconds > 0 && pause(between));
+    }
+
+    /** Shows one page; where pages are watched, in place of the one before. */
+    public void showOnce(final Page page) {
+        final Terminal terminal = Stowage.of(spec).terminal();
+        final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();
+        if (watchSeconds > 0) {
+            terminal.clear();
+        }
+        terminal.line(json ? watchSeconds > 0 ? Json.line(page.json()) : Json.page(page.json()) : page.text(look));
+        terminal.flush();
     }
 
     private boolean pause(final Runnable between) {

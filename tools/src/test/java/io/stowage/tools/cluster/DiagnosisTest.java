@@ -27,9 +27,12 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.Silence;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with a cluster: how bad it is, whom it concerns, until when, and what ends it. */
@@ -223,6 +226,19 @@ class DiagnosisTest {
         assertThat(ofMembers(3, 2).findings().getFirst().summary())
                 .isEqualTo("1 member of 3 not heard of; the cluster stops if it loses one more");
         assertThat(ofMembers(3, 1).level()).isEqualTo(Level.ERROR);
+    }
+
+    @Test
+    void shouldNotSayThatTheMajorityIsGoneWhereItRunsAndGivesNoAnswer() {
+        final List<MemberAnswer> mute = Stream.of(0, 1, 2)
+                .map(id -> new MemberAnswer(id, "host" + id + ":5710", MemberAnswer.NONE, MemberAnswer.NONE))
+                .toList();
+
+        assertThat(Silence.ofAll(mute, Set.of(0, 1), "", "no answer").findings())
+                .map(finding -> finding.level() + " " + finding.text())
+                .containsExactly(
+                        "error NO_ANSWER: no answer",
+                        "warn MEMBER_SILENT: 1 member of 3 not heard of; the cluster stops if it loses one more");
     }
 
     @Test

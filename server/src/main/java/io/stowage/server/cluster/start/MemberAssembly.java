@@ -39,6 +39,7 @@ import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LogReach;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.cluster.members.MembersQuery;
@@ -151,6 +152,7 @@ public final class MemberAssembly implements AutoCloseable {
         host.keep(HandOverHost.start(
                 ctx, directory(CLUSTER), shared.handOver(), core, failure::stop, this::onTerminated));
         host.keep(moves.start());
+        host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();
         host.keep(LogReach.start(ctx, this::ownArchive, logEnd, this::onUnreachable));
         host.keep(LogRetention.start(

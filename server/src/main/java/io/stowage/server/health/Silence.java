@@ -1,0 +1,61 @@
+package io.stowage.server.health;
+
+import io.stowage.client.MemberAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Findings of those who do not answer: some members, or the server as a whole. */
+public final class Silence {
+    private Silence() {}
+
+    /**
+     * What is known where a client gets no answer, and so no state to look at.
+     *
+     * @param members as they answer themselves; none of a server that stands alone.
+     * @param running members that were found to run: those in an election answer nobody.
+     * @param note    what a member on this machine adds; empty: nothing.
+     * @param why     the client got no answer, in its words.
+     */
+    public static Diagnosis ofAll(
+            final List<MemberAnswer> members, final Set<Integer> running, final String note, final String why) {
+        final String end = note.isEmpty() ? "" : "; " + note;
+        final List<Finding> findings = new ArrayList<>();
+        ofMembers(members, running, end).ifPresent(findings::add);
+        if (findings.stream().noneMatch(finding -> finding.level() == Level.ERROR)) {
+            findings.addFirst(Finding.of(HealthCode.NO_ANSWER, findings.isEmpty() ? why + end : why, List.of()));
+        }
+        return new Diagnosis(List.copyOf(findings));
+    }
+
+    /** Of a cluster that serves. */
+    static Optional<Finding> ofMembers(final List<MemberAnswer> members) {
+        return ofMembers(members, Set.of(), "");
+    }
+
+    private static Optional<Finding> ofMembers(
+            final List<MemberAnswer> members, final Set<Integer> running, final String end) {
+        final List<Concern> silent = members.stream()
+                .filter(member -> !member.isHeard() && !running.contains(member.member()))
+                .map(member -> Concern.of("member", member.member(), member.endpoint()))
+                .toList();
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        final int spare = members.size() - silent.size() - (members.size() / 2 + 1);
+        final String left;
+        if (spare < 0) {
+            left = "no majority is left";
+        } else if (spare == 0) {
+            left = "the cluster stops if it loses one more";
+        } else {
+            left = "the cluster can lose " + spare + " more";
+        }
+        return Optional.of(new Finding(
+                HealthCode.MEMBER_SILENT,
+                spare < 0 ? Level.ERROR : Level.WARN,
+                Figures.count(silent.size(), "member") + " of " + members.size() + " not heard of; " + left + end,
+                silent));
+    }
+}

@@ -1,0 +1,103 @@
+package io.stowage.tools.cluster;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.exceptions.AeronException;
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.ServerChannel;
+import io.stowage.client.SessionContext;
+import io.stowage.codecs.Role;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.LeaderWatch;
+import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.config.Key;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Figures;
+import io.stowage.server.health.Silence;
+import io.stowage.tools.config.Settings;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.connect.ServerConnection;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what can be known where no session is to be had. A member without a majority is in an election, and has closed its port for
+ * clients. Its archive's port stays open: whether a stream to it connects tells it from a dead member. Nothing is sent on that stream.
+ */
+final class Unanswered {
+    private Unanswered() {}
+
+    /**
+     * Takes as long as a roll call.
+     *
+     * @param connection null where not even that could be opened.
+     */
+    static Diagnosis diagnose(
+            final ConnectOptions options, final @Nullable ServerConnection connection, final String why) {
+        final SessionContext session = connection == null ? null : connection.newSession(Role.OPERATOR);
+        if (connection == null || session == null || !ServerChannel.isCluster(session.channel())) {
+            return Silence.ofAll(List.of(), Set.of(), "", why);
+        }
+        final MemberEndpoints members = MemberEndpoints.parse(
+                session.channel().substring(session.channel().indexOf(':') + 1));
+        final Path directory = options.directory().ofServerOrMember();
+        final Settings settings = options.settings();
+        final String configured = settings.string(Key.CLUSTER_MEMBERS);
+        final boolean isOfThem =
+                !configured.isEmpty() && MemberEndpoints.parse(configured).equals(members);
+        final Map<Integer, String> hosts =
+                isOfThem ? MemberListFile.read(directory).hosts() : Map.of();
+
+        final Map<Integer, Long> streams = openStreams(session.aeron(), members, hosts);
+        final List<MemberAnswer> answers = connection.rollCall(hosts);
+        final Set<Integer> running = members.ids().stream()
+                .filter(id -> isConnected(session.aeron(), streams.get(id)))
+                .collect(Collectors.toSet());
+        return Silence.ofAll(answers, running, isOfThem ? note(directory, settings) : "", why);
+    }
+
+    /** By member, the registration of a stream to its archive. They go with the connection. */
+    private static Map<Integer, Long> openStreams(
+            final Aeron aeron, final MemberEndpoints members, final Map<Integer, String> hosts) {
+        final Map<Integer, Long> streams = new HashMap<>();
+        for (final MemberEndpoints.Member member : members.members()) {
+            final String moved = hosts.getOrDefault(member.id(), "");
+            final String host = moved.contains(":") && !moved.startsWith("[") ? '[' + moved + ']' : moved;
+            final MemberEndpoints.Member there =
+                    host.isEmpty() ? member : new MemberEndpoints.Member(member.id(), host, member.port());
+            streams.put(
+                    member.id(),
+                    aeron.asyncAddExclusivePublication(
+                            "aeron:udp?term-length=64k|endpoint=" + there.archive(),
+                            AeronArchive.Configuration.CONTROL_STREAM_ID_DEFAULT));
+        }
+        return streams;
+    }
+
+    private static boolean isConnected(final Aeron aeron, final @Nullable Long registration) {
+        try {
+            final Publication stream = registration == null ? null : aeron.getExclusivePublication(registration);
+            return stream != null && stream.isConnected();
+        } catch (final AeronException unknownHost) {
+            return false;
+        }
+    }
+
+    /** Since when the cluster stands still, as the member of this machine has seen it. */
+    private static String note(final Path directory, final Settings settings) {
+        final Instant since = LeaderWatch.noLeaderSince(ConnectOptions.aeronDirectory(directory, settings));
+        if (since == null) {
+            return "";
+        }
+        final String member = settings.string(Key.CLUSTER_MEMBER);
+        return (member.isEmpty() ? "this machine's member" : "member " + member) + " knows no leader since " + since
+                + " (" + Figures.duration(Math.max(0, System.currentTimeMillis() - since.toEpochMilli())) + ")";
+    }
+}
