@@ -17,6 +17,7 @@ import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.serve.AdminEndpoint;
 import io.stowage.tools.serve.ServerSettings;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -63,6 +64,7 @@ final class Adoption {
             Key.SERVER_ENDPOINT,
             Key.SERVER_DATAGRAM_PORT,
             Key.MEDIA_AERON_DIRECTORY,
+            Key.MEDIA_EMBEDDED_DRIVER,
             Key.CLUSTER_MEMBERS,
             Key.CLUSTER_MEMBER,
             Key.CLUSTER_NODE,
@@ -206,7 +208,8 @@ final class Adoption {
         final Path first = OwnerOnly.createFolder(work.resolve("first"));
         FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
         requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
-        for (final Path directory : MemberFiles.write(prepared, endpoints, clusterId, kept(limits), secrets())) {
+        for (final Path directory : MemberFiles.write(
+                prepared, endpoints, clusterId, member -> kept(limits, endpoints, member), secrets())) {
             for (final String name : OF_MEMBERS) {
                 copy(first.resolve(name), directory.resolve(name));
             }
@@ -255,19 +258,30 @@ final class Adoption {
         return values;
     }
 
-    private Map<Key, String> kept(final Limits limits) {
+    /** Of one member: agents that read it must not all be the node of the old machine. */
+    private Map<Key, String> kept(final Limits limits, final MemberEndpoints all, final MemberEndpoints.Member member) {
+        final boolean isHostShared = all.without(member.id()).members().stream()
+                .anyMatch(other -> other.host().equalsIgnoreCase(member.host()));
+        final Map<Key, String> kept = kept(limits, member.host(), isHostShared);
+        kept.remove(Key.AGENT_DATA_IP);
+        kept.remove(Key.AGENT_NODE_NAME);
+        return kept;
+    }
+
+    private Map<Key, String> kept(final Limits limits, final String host, final boolean isHostShared) {
         final Map<Key, String> kept = new EnumMap<>(Key.class);
         for (final Key key : Key.values()) {
             if (settings.isTold(key) && !LEFT.contains(key)) {
                 kept.put(key, settings.text(key));
             }
         }
+        kept.computeIfPresent(Key.ADMIN_ENDPOINT, (key, told) -> AdminEndpoint.movedTo(settings, host, isHostShared));
         limitsOf(limits).forEach((key, value) -> kept.put(key, String.valueOf(value)));
         return kept;
     }
 
     private void writeServer(final Path directory, final String clusterId, final Limits limits) throws IOException {
-        final Map<Key, String> values = kept(limits);
+        final Map<Key, String> values = kept(limits, "localhost", false);
         values.put(Key.SERVER_CLUSTER_ID, clusterId);
         DurableFiles.write(
                 directory.resolve(DataDirectory.CONFIGURATION),

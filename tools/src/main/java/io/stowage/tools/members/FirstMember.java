@@ -1,11 +1,15 @@
 package io.stowage.tools.members;
 
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
+import io.stowage.server.session.Secrets;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.serve.ServerSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -21,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of one member that lives as long as it takes to save its state, on loopback, and takes no clients: no secrets, no port for datagrams. */
+/** A cluster of one member that lives as long as it takes to save its state, on loopback, and takes no clients: no secrets, no port for datagrams or metrics. */
 final class FirstMember {
     /** That no member has: a list in the state may have those elsewhere. */
     private static final int NUMBER = 99;
@@ -30,6 +34,7 @@ final class FirstMember {
     private static final int PORTS = 12_000;
     private static final int TRIES = 100;
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long SESSION_LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long LOOK_INTERVAL_MS = 20;
 
     private FirstMember() {}
@@ -55,13 +60,28 @@ final class FirstMember {
         own.put(Key.SERVER_SECRETS_FILE, "");
         own.put(Key.SERVER_DATAGRAM_PORT, "none");
         own.put(Key.MEDIA_AERON_DIRECTORY, "");
+        own.put(Key.MEDIA_EMBEDDED_DRIVER, "true");
+        own.put(Key.ADMIN_ENDPOINT, "none");
+        own.put(Key.SERVER_CPUS, "");
         final ClusterMemberContext context = ServerSettings.memberContext(settings.with(own), directory, NUMBER)
                 .firstState(first)
                 .firstStateIsCopy(isCopy);
         try (ClusterMember member = ClusterMember.launch(context)) {
             await(member, member::isLeader);
+            if (member.position() == 0) {
+                beginState(member);
+            }
             await(member, member::takeSnapshot);
             await(member, () -> member.snapshotCount() > 0);
+        }
+    }
+
+    /** A cluster's state, with its id and seed, begins with its first session: one that never had a client gets it here. */
+    private static void beginState(final ClusterMember member) {
+        try (ServerConnection connection =
+                ServerConnection.toMembers(member.context().members(), SESSION_LIMIT_NS, Secrets.NONE)) {
+            BlockingOperator.connect(connection.newSession(Role.OPERATOR), SESSION_LIMIT_NS)
+                    .close();
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ public final class MemberFiles {
                 root,
                 endpoints,
                 clusterId,
-                settings,
+                member -> settings,
                 Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), endpoints.ids()));
     }
 
@@ -61,14 +62,14 @@ public final class MemberFiles {
      * The same with secrets that clients have already.
      *
      * @param root     folder that gets a folder for each member.
-     * @param settings that their configurations have besides, the same for all.
+     * @param settings that the configuration of a member has besides.
      * @return their data directories, in the order of their numbers.
      */
     static List<Path> write(
             final Path root,
             final MemberEndpoints endpoints,
             final UUID clusterId,
-            final Map<Key, String> settings,
+            final Function<MemberEndpoints.Member, Map<Key, String>> settings,
             final Secrets secrets) {
         for (final MemberEndpoints.Member member : endpoints.members()) {
             if (Files.exists(directory(root, member.id()))) {
@@ -80,7 +81,7 @@ public final class MemberFiles {
         for (final MemberEndpoints.Member member : endpoints.members()) {
             final Path directory = directory(root, member.id());
             final Map<Key, String> values = new EnumMap<>(Key.class);
-            values.putAll(settings);
+            values.putAll(settings.apply(member));
             values.put(Key.SERVER_CLUSTER_ID, clusterId.toString());
             values.put(Key.CLUSTER_MEMBERS, endpoints.toString());
             values.put(Key.CLUSTER_MEMBER, Integer.toString(member.id()));

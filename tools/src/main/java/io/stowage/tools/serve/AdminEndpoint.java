@@ -2,6 +2,7 @@ package io.stowage.tools.serve;
 
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.Key;
+import io.stowage.server.session.ResponseChannel;
 import io.stowage.tools.Version;
 import io.stowage.tools.config.Settings;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,30 @@ public final class AdminEndpoint {
             throw settings.bad(Key.ADMIN_ENDPOINT, "write HOST, HOST:PORT, or none");
         }
         return new AdminSettings(host, port, Version.text());
+    }
+
+    /**
+     * What the configuration of one machine means for another server. An address of the old machine becomes that server's host;
+     * loopback stays loopback, and all addresses stay all.
+     *
+     * @param host         of that server.
+     * @param isHostShared whether other members run there: then each takes the number of its own port.
+     * @return a value of {@code admin.endpoint}.
+     */
+    public static String movedTo(final Settings settings, final String host, final boolean isHostShared) {
+        final AdminSettings told = of(settings, ":0");
+        if (told == null) {
+            return "none";
+        }
+        final String moved;
+        if (told.host().matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
+            moved = told.host().contains(":") ? '[' + told.host() + ']' : told.host();
+        } else if (ResponseChannel.isLoopback(told.host()) && !ResponseChannel.isLoopback(host)) {
+            moved = "localhost";
+        } else {
+            moved = host;
+        }
+        return told.port() == 0 || isHostShared ? moved : moved + ':' + told.port();
     }
 
     /** Any free one where the server's is no port: the server says what is wrong with its endpoint. */

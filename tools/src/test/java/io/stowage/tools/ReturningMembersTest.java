@@ -1,0 +1,226 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
+import io.stowage.tools.config.Settings;
+import io.stowage.tools.serve.ServerSettings;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** One cluster of three in this process, which never gets a command: a follower comes back, the majority goes, and the rest is adopted. */
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReturningMembersTest {
+    private static final int MEMBERS = 3;
+    private static final int PORTS_APART = MemberEndpoints.PORTS + 1;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final Map<String, String> SMALL = Map.of(
+            "server.idle", "sleep",
+            "server.max-command-bytes", "64KiB",
+            "session.max-sessions", "64",
+            "media.term-bytes", "1MiB",
+            "media.liveness-timeout", "30s",
+            "cluster.election-timeout", "3s",
+            "cluster.log-term-bytes", "1MiB",
+            "cluster.log-segment-bytes", "1MiB",
+            "journal.block-bytes", "8MiB",
+            "journal.reserve-bytes", "0");
+    private static final Map<String, String> LIMITS = Map.of(
+            "limits.chunks", "64",
+            "limits.space-rows", "1024",
+            "limits.staged-rows", "1024",
+            "limits.reservation-rows", "1024");
+
+    private final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+    private final String endpoints = IntStream.range(0, MEMBERS)
+            .mapToObj(id -> id + "=127.0.0.1:" + (port + PORTS_APART * id))
+            .collect(Collectors.joining(","));
+    private final List<ClusterMember> members = new ArrayList<>();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private Path scratch = Path.of("");
+
+    @BeforeAll
+    void start(@TempDir final Path folder) {
+        scratch = folder;
+        Cli.run("init", "--dir", scratch.resolve("old").toString(), "--members", endpoints)
+                .text();
+        IntStream.range(0, MEMBERS).forEach(id -> members.add(launch(id)));
+        await(() -> members.stream().anyMatch(ClusterMember::isLeader), "no member leads");
+    }
+
+    @AfterAll
+    void stop() {
+        http.close();
+        CloseHelper.closeAll(members);
+    }
+
+    @Test
+    @Order(1)
+    void shouldBeReadyAndKnowItsLeaderAfterAStartFromASnapshotOfTheRunningTerm() {
+        // given
+        final ClusterMember leader =
+                members.stream().filter(ClusterMember::isLeader).findFirst().orElseThrow();
+        final int id = (leader.memberId() + 1) % MEMBERS;
+        await(() -> members.get(id).leaderMember() == leader.memberId(), "it does not follow");
+        await(leader::takeSnapshot, "no snapshot is begun");
+        await(() -> members.get(id).snapshotCount() > 0, "the follower takes no snapshot");
+
+        // when
+        members.get(id).close();
+        members.set(id, launch(id));
+
+        // then
+        await(() -> isReady(id), "the follower is not ready");
+        await(() -> members.get(id).leaderMember() == leader.memberId(), "the follower knows no leader");
+    }
+
+    @Test
+    @Order(2)
+    void shouldTellWhoIsSilentAndSinceWhenOnceTheMajorityIsGone() {
+        // when
+        final Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        members.get(1).close();
+        members.get(2).close();
+        await(() -> !isReady(0), "it is ready without a majority");
+
+        // then: the one that is left answers no client, and is not called silent for that
+        final JsonNode[] found = new JsonNode[1];
+        await(
+                () -> {
+                    found[0] = finding();
+                    return found[0].get("concerns").size() == 2
+                            && found[0].get("summary").asString().contains(" since ");
+                },
+                "the silent ones are not named");
+        final JsonNode finding = found[0];
+        assertThat(finding.get("code").asString()).isEqualTo("MEMBER_SILENT");
+        assertThat(finding.get("concerns").findValues("id"))
+                .map(JsonNode::asInt)
+                .containsExactly(1, 2);
+        assertThat(finding.get("hint").asString()).startsWith("start what is down");
+        final String summary = finding.get("summary").asString();
+        assertThat(summary).startsWith("2 members of 3 not heard of; no majority is left; member 0 knows no leader");
+        assertThat(Instant.parse(summary.replaceAll(".* since (\\S+).*", "$1"))).isBetween(before, Instant.now());
+    }
+
+    @Test
+    @Order(3)
+    void shouldNameAllMembersWhereNoneRuns() {
+        CloseHelper.closeAll(members);
+
+        final JsonNode finding = finding();
+
+        assertThat(finding.get("summary").asString()).isEqualTo("3 members of 3 not heard of; no majority is left");
+    }
+
+    @Test
+    @Order(4)
+    void shouldAdoptAClusterThatNeverHadACommandWithAnAdminEndpointForEachMember() {
+        // given: the address of another machine, which nothing here can listen on
+        CloseHelper.closeAll(members);
+        final List<String> command = new ArrayList<>(List.of("cluster", "adopt", "--json"));
+        command.addAll(List.of("--from", directory("old", 0).toString()));
+        command.addAll(List.of("--dir", scratch.resolve("new").toString()));
+        command.addAll(List.of("--members", "0=alpha:5710,1=beta:5710,2=gamma:5710"));
+        command.addAll(List.of("-Dadmin.endpoint=192.0.2.7:9707", "-Dagent.node-name=old"));
+        small().forEach((key, value) -> command.add("-D" + key + '=' + value));
+
+        // when
+        final JsonNode adopted = Cli.run(command.toArray(String[]::new)).json();
+
+        // then
+        assertThat(adopted.get("cluster").asString())
+                .isEqualTo(members.getFirst().context().clusterId().toString());
+        final List<Settings> written = IntStream.range(0, MEMBERS)
+                .mapToObj(id -> Settings.load(directory("new", id).resolve("stowage.conf"), Map.of()))
+                .toList();
+        assertThat(written)
+                .map(settings -> settings.string(Key.ADMIN_ENDPOINT))
+                .containsExactly("alpha:9707", "beta:9707", "gamma:9707");
+        assertThat(written).noneMatch(settings -> settings.isTold(Key.AGENT_NODE_NAME));
+    }
+
+    private boolean isReady(final int id) {
+        final HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(members.get(id).adminUrl() + "/readyz"))
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                        .join()
+                        .statusCode()
+                == 200;
+    }
+
+    /** The only one, of a cluster that gives no answer. */
+    private JsonNode finding() {
+        final Cli.Result health = Cli.run(
+                "health",
+                "--json",
+                "--timeout",
+                "0.2",
+                "--dir",
+                directory("old", 0).toString());
+        assertThat(health.complaint(ExitCode.FAILED)).startsWith("stowage: no answer from cluster:");
+        final JsonNode page = Cli.parse(health.out());
+        assertThat(page.path("health").asString()).isEqualTo("error");
+        return page.get("findings").get(0);
+    }
+
+    private ClusterMember launch(final int id) {
+        final Path directory = directory("old", id);
+        final Map<String, String> told = small();
+        told.put("admin.endpoint", "127.0.0.1:0");
+        return ClusterMember.launch(
+                ServerSettings.memberContext(Settings.load(directory.resolve("stowage.conf"), told), directory, id));
+    }
+
+    private static Map<String, String> small() {
+        final Map<String, String> settings = new HashMap<>(SMALL);
+        settings.putAll(LIMITS);
+        return settings;
+    }
+
+    private Path directory(final String cluster, final int id) {
+        return scratch.resolve(cluster).resolve("member-" + id);
+    }
+
+    private void await(final BooleanSupplier condition, final String otherwise) {
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(50);
+        while (!condition.getAsBoolean()) {
+            members.forEach(member -> assertThat(member.failure()).isNull());
+            assertThat(System.nanoTime() - deadlineNs).as(otherwise).isNegative();
+            idle.idle();
+        }
+    }
+}
