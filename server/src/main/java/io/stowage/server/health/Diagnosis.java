@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,10 @@ public record Diagnosis(List<Finding> findings) {
     public static Diagnosis of(final Observation seen) {
         final List<Finding> findings = new ArrayList<>();
         Silence.ofMembers(seen.members()).ifPresent(findings::add);
-        if (seen.clockApartMs() > CLOCKS_APART_MS) {
+        final Optional<ServerDisk> fullDisk = ServerDisk.full(seen);
+        fullDisk.ifPresent(disk -> findings.add(disk.finding()));
+        if (seen.clockApartMs() > CLOCKS_APART_MS
+                && fullDisk.filter(ServerDisk::refusesCommands).isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
                     "the time of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())
@@ -46,6 +50,7 @@ public record Diagnosis(List<Finding> findings) {
                     List.of()));
         }
         addTroubles(findings, seen);
+        DoorFindings.addLockouts(findings, seen.troubles());
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
@@ -55,6 +60,13 @@ public record Diagnosis(List<Finding> findings) {
             addRoom(findings, seen);
         }
         findings.sort(Comparator.comparing(Finding::level).reversed());
+        return new Diagnosis(List.copyOf(findings));
+    }
+
+    /** With what is wrong with the server's machine, which an overview of the cluster leaves out. */
+    public static Diagnosis inFull(final Observation seen) {
+        final List<Finding> findings = new ArrayList<>(of(seen).findings());
+        DoorFindings.addMissingSecrets(findings, seen.troubles());
         return new Diagnosis(List.copyOf(findings));
     }
 

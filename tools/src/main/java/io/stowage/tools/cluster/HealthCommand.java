@@ -64,7 +64,7 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        output.show(() -> page(Diagnosis.of(observe(operator))), operator::poll);
+        output.show(() -> page(Diagnosis.inFull(observe(operator))), operator::poll);
         return check && level != Level.OK ? ExitCode.FAILED : ExitCode.OK;
     }
 

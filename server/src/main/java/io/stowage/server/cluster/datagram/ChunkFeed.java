@@ -79,7 +79,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     private static int capacity(final ClusterMemberContext ctx) {
-        return Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes());
+        return Math.min(Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes()), MemberSession.maxMessageLength(ctx));
     }
 
     /** Longest frame of a chunk, bytes. */
@@ -132,6 +132,11 @@ public final class ChunkFeed implements RequestSink, JournalState {
             quiet.told();
         }
         return true;
+    }
+
+    /** Chunks that are served here now: the sessions at a member that leads no longer only wait for their end. */
+    public int sessionCount() {
+        return isServing ? door.link().sessionCount() : 0;
     }
 
     /** Datagrams that nobody took, since the start. */

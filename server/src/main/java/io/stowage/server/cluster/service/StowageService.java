@@ -69,6 +69,7 @@ public final class StowageService implements ClusteredService {
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberJournal journal;
+    private final MemberDisk disk;
     private final RulesUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
@@ -98,6 +99,7 @@ public final class StowageService implements ClusteredService {
         this.ctx = ctx;
         this.engine = engine;
         this.journal = journal;
+        this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
         this.failure = host.failure();
@@ -322,6 +324,7 @@ public final class StowageService implements ClusteredService {
             final int workCount = replies().work()
                     + coordinator().work(nowNs)
                     + journal.work(nowNs)
+                    + disk.work(nowNs)
                     + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                     + host.status().queries().answer(engine);
             figures.logPosition(cluster().logPosition());
@@ -590,7 +593,7 @@ public final class StowageService implements ClusteredService {
             final long atTheDoor = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
-                    sessions.size(),
+                    sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
                     queryCount,
                     refusedCount,
                     droppedCount,
@@ -599,6 +602,8 @@ public final class StowageService implements ClusteredService {
                     meter,
                     host.errorHandler().count());
             published.publish(coordinator());
+            published.publish(disk);
+            published.publish(ctx.sessions().refusals());
         }
     }
 

@@ -8,10 +8,10 @@ import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
+import java.util.LinkedHashMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -25,11 +25,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * elsewhere: where a client is, cannot be seen here.
  */
 public final class ClusterAuthenticator implements Authenticator {
-    /** Handshakes besides those of sessions, of which Aeron Cluster lets so many begin as may be open: of who wants to copy the log. */
-    private static final int HANDSHAKES_OF_OTHERS = 1_024;
+    /**
+     * Handshakes that may be under way beside all sessions. Aeron Cluster counts them with the sessions before it shows their credentials,
+     * and has none give way, so a tight limit lets connects that hang shut everybody out. It would save nothing either: a connect beyond
+     * the limit holds a response channel as long as one within it. Sessions are limited by the service, by their roles.
+     */
+    public static final int SPARE_HANDSHAKES = 1 << 16;
 
     /** Each costs the check of a proof, or of some. */
     private static final int MOST_ANSWERS = 4;
+
+    private static final String NO_ADDRESS = "";
 
     private final UUID clusterId;
     private final long rulesHash;
@@ -39,7 +45,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final BooleanSupplier isStarted;
     private final long timeoutMs;
     private final int maxHandshakes;
-    private final Long2ObjectHashMap<Handshake> handshakes = new Long2ObjectHashMap<>();
+    private final LinkedHashMap<Long, Handshake> handshakes = new LinkedHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
 
@@ -70,7 +76,7 @@ public final class ClusterAuthenticator implements Authenticator {
         this.settings = settings;
         this.admission = new Admission(clusterId, settings);
         this.isLocal = isLocal;
-        this.maxHandshakes = settings.maxSessions() + HANDSHAKES_OF_OTHERS;
+        this.maxHandshakes = settings.maxSessions() + SPARE_HANDSHAKES;
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(settings.handshakeTimeoutNs());
     }
 
@@ -81,9 +87,9 @@ public final class ClusterAuthenticator implements Authenticator {
 
     @Override
     public void onConnectRequest(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
-        if (handshakes.size() >= maxHandshakes) {
-            // Nobody is told of a client that gave up: its handshake is found here by its age.
-            handshakes.values().removeIf(handshake -> nowMs - handshake.deadlineMs > 0);
+        // Nobody is told of a client that gave up: its handshake is found here by its age, the oldest first.
+        while (!handshakes.isEmpty() && nowMs - handshakes.firstEntry().getValue().deadlineMs > 0) {
+            handshakes.pollFirstEntry();
         }
         handshakes.remove(sessionId);
         if (handshakes.size() < maxHandshakes
@@ -101,7 +107,10 @@ public final class ClusterAuthenticator implements Authenticator {
         }
         switch (admission.onCredentials(handshake.claim, isLocal)) {
             case ACCEPT -> authenticate(sessionProxy, handshake);
-            case REJECT -> reject(sessionProxy);
+            case REJECT -> {
+                noteRefusal(handshake.claim);
+                reject(sessionProxy);
+            }
             case CHALLENGE -> {
                 settings.random().nextBytes(handshake.nonce);
                 final UnsafeBuffer challenge = ProofFrame.challenge(
@@ -118,7 +127,21 @@ public final class ClusterAuthenticator implements Authenticator {
         if (handshake != null) {
             handshake.isAnswered = true;
             handshake.isProved = isProof(sessionId, handshake, encodedCredentials);
+            if (!handshake.isProved && isAnswerOf(handshake.claim, encodedCredentials)) {
+                noteRefusal(handshake.claim);
+            }
         }
+    }
+
+    /** Where two share a number, the answer of one meets the challenge of the other: that says nothing of their secrets. */
+    private boolean isAnswerOf(final ClientClaim claim, final byte[] answers) {
+        return answer.wrap(new UnsafeBuffer(answers), 0, answers.length)
+                && answer.claim().role() == claim.role()
+                && answer.claim().sender() == claim.sender();
+    }
+
+    private void noteRefusal(final ClientClaim claim) {
+        settings.refusals().note(claim, NO_ADDRESS, admission.whyRejected(claim));
     }
 
     @Override
@@ -141,6 +164,7 @@ public final class ClusterAuthenticator implements Authenticator {
                 handshake.claim.sender(),
                 isStarted.getAsBoolean());
         if (sessionProxy.authenticate(principal.encode())) {
+            settings.refusals().note(handshake.claim, NO_ADDRESS, null);
             handshakes.remove(sessionProxy.sessionId());
         }
     }
