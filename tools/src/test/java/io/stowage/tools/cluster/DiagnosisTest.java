@@ -28,9 +28,12 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.Silence;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with a cluster: how bad it is, whom it concerns, until when, and what ends it. */
@@ -229,6 +232,19 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldNotSayThatTheMajorityIsGoneWhereItRunsAndGivesNoAnswer() {
+        final List<MemberAnswer> mute = Stream.of(0, 1, 2)
+                .map(id -> new MemberAnswer(id, "host" + id + ":5710", MemberAnswer.NONE, MemberAnswer.NONE))
+                .toList();
+
+        assertThat(Silence.ofAll(mute, Set.of(0, 1), "", "no answer").findings())
+                .map(finding -> finding.level() + " " + finding.text())
+                .containsExactly(
+                        "error NO_ANSWER: no answer",
+                        "warn MEMBER_SILENT: 1 member of 3 not heard of; the cluster stops if it loses one more");
+    }
+
+    @Test
     void shouldTellOfMissingSegmentsAndOfAPoorNetwork() {
         seen.steering = new SteeringStatus(4, 900, 3, 12, 0, 0, 0, 0);
         seen.recovery = List.of(
@@ -283,6 +299,17 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly("CLOCKS_DIFFER: the time of the cluster and of this machine are 1 min 30 s apart");
+    }
+
+    /** Not even ticks are written then. */
+    @Test
+    void shouldBlameTheFullDiskAndNotTheClocks() {
+        seen.clockApartMs = 90_000;
+        seen.troubles = List.of(new TroubleRow(
+                TroubleKind.SERVER_DISK_FULL, -1, Reason.DISK_FULL, 256 << 20, 200 << 20, "", 0, "/data"));
+
+        assertThat(seen.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.SERVER_DISK_FULL);
+        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
     }
 
     /** The last ones are silent. */

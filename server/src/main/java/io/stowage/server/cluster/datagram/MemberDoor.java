@@ -59,7 +59,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         if (!ChunkFeed.canTellOfAll(ctx)) {
             LOGGER.warn(
                     "chunks cannot speak in datagrams: a command of {} bytes cannot tell that all {} were heard; raise"
-                            + " server.max-command-bytes, or lower limits.chunks, on all members",
+                            + " server.max-command-bytes and media.term-bytes, or lower limits.chunks, on all members",
                     ChunkFeed.maxFrameLength(ctx),
                     ctx.limits().chunks());
             return null;
@@ -93,6 +93,11 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
 
     public DatagramLink link() {
         return link;
+    }
+
+    /** As {@link DatagramDoor#overflowCount}. */
+    public long overflowCount() {
+        return door == null ? 0 : door.overflowCount();
     }
 
     /** By the service's thread, with the newest session of Aeron Cluster, of which one is newer than all that another leader knew. */

@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.RecoveryState;
 import io.aeron.logbuffer.Header;
 import io.stowage.codecs.ChunkFramesDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
@@ -47,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +69,7 @@ public final class StowageService implements ClusteredService {
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberJournal journal;
+    private final MemberDisk disk;
     private final RulesUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
@@ -96,6 +99,7 @@ public final class StowageService implements ClusteredService {
         this.ctx = ctx;
         this.engine = engine;
         this.journal = journal;
+        this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
         this.failure = host.failure();
@@ -128,6 +132,7 @@ public final class StowageService implements ClusteredService {
             coordinator = new MemberCoordinator(ctx, host, engine, sessions, begun, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
+                leadershipTermId = termOfSnapshot(started);
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
@@ -319,6 +324,7 @@ public final class StowageService implements ClusteredService {
             final int workCount = replies().work()
                     + coordinator().work(nowNs)
                     + journal.work(nowNs)
+                    + disk.work(nowNs)
                     + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                     + host.status().queries().answer(engine);
             figures.logPosition(cluster().logPosition());
@@ -573,13 +579,21 @@ public final class StowageService implements ClusteredService {
         }
     }
 
+    /** The event that began it lies before the snapshot, and is not replayed. Known while the service starts. */
+    private static long termOfSnapshot(final Cluster starting) {
+        final CountersReader counters = starting.aeron().countersReader();
+        return RecoveryState.getLeadershipTermId(
+                counters,
+                RecoveryState.findCounterId(counters, starting.context().clusterId()));
+    }
+
     private void publishFigures() {
         final MemberCounters published = counters;
         if (published != null && !cluster().aeron().isClosed()) {
             final long atTheDoor = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
-                    sessions.size(),
+                    sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
                     queryCount,
                     refusedCount,
                     droppedCount,
@@ -588,6 +602,8 @@ public final class StowageService implements ClusteredService {
                     meter,
                     host.errorHandler().count());
             published.publish(coordinator());
+            published.publish(disk);
+            published.publish(ctx.sessions().refusals());
         }
     }
 
