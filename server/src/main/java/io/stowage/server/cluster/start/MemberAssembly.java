@@ -1,9 +1,11 @@
 package io.stowage.server.cluster.start;
 
+import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.ClusterMembership;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.Cluster;
@@ -37,8 +39,10 @@ import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LogReach;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
 import io.stowage.server.cluster.service.MemberFailure;
 import io.stowage.server.cluster.service.MemberFigures;
@@ -148,6 +152,7 @@ public final class MemberAssembly implements AutoCloseable {
         host.keep(HandOverHost.start(
                 ctx, directory(CLUSTER), shared.handOver(), core, failure::stop, this::onTerminated));
         host.keep(moves.start());
+        host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();
         host.keep(LogReach.start(ctx, this::ownArchive, logEnd, this::onUnreachable));
         host.keep(LogRetention.start(
@@ -172,7 +177,7 @@ public final class MemberAssembly implements AutoCloseable {
         if (!core.isIn()) {
             return "another member to lead, before it joins again";
         }
-        if (figures.leaderMember() == MemberFigures.NO_LEADER || core.isElecting()) {
+        if (!core.hasLeader()) {
             return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
         }
         final long behind = core.commitPosition() - figures.logPosition();
@@ -215,7 +220,8 @@ public final class MemberAssembly implements AutoCloseable {
                 errors,
                 () -> journalFault));
         joined.keep(() -> host.summarise(engine));
-        joined.keep(ClusteredServiceContainer.launch(containerContext(engine, journal)));
+        final Aeron client = joined.keep(ServiceClient.connect(ctx.media().aeronDirectoryName(), errors));
+        joined.keep(ClusteredServiceContainer.launch(containerContext(client, engine, journal)));
         return joined.keep(ConsensusModule.launch(consensusContext(errors)));
     }
 
@@ -250,6 +256,17 @@ public final class MemberAssembly implements AutoCloseable {
 
     public boolean isLeader() {
         return isRunning() && figures.role() == Cluster.Role.LEADER;
+    }
+
+    /** The log names a leader where its term begins. A member that started from a later snapshot has to ask its consensus module. */
+    public int leaderMember() {
+        final int logged = figures.leaderMember();
+        final ClusterMembership asked = logged == MemberFigures.NO_LEADER && core.hasLeader()
+                ? MembersQuery.ask(
+                        directory(CLUSTER),
+                        TimeUnit.NANOSECONDS.toMillis(ctx.elections().electionTimeoutNs()))
+                : null;
+        return asked == null ? logged : asked.leaderMemberId;
     }
 
     public long commitPosition() {
@@ -307,8 +324,11 @@ public final class MemberAssembly implements AutoCloseable {
                 .errorHandler(errors);
     }
 
-    private ClusteredServiceContainer.Context containerContext(final Engine engine, final MemberJournal journal) {
+    private ClusteredServiceContainer.Context containerContext(
+            final Aeron client, final Engine engine, final MemberJournal journal) {
         return new ClusteredServiceContainer.Context()
+                .aeron(client)
+                .ownsAeronClient(true)
                 .aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
                 .clusterDir(directory(CLUSTER))
