@@ -79,6 +79,8 @@
     <tests.forks>1</tests.forks>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
+    <!-- The launcher builds no packages. -->
+    <assembly.skipAssembly>false</assembly.skipAssembly>
     <!-- Only the SDK has pages for strangers. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -20,7 +20,6 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <!-- true: neither tarball nor packages are built. -->
-    <assembly.skipAssembly>false</assembly.skipAssembly>
     <jdeb.version>1.15</jdeb.version>
   </properties>
 

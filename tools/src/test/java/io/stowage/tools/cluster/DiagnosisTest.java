@@ -108,6 +108,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldTellWhatExtentManagersFindOnTheDisks() {
+        seen.troubles = List.of(
+                new TroubleRow(TroubleKind.SEGMENTS_STALE, 7, Reason.NONE, 3, 40, "", 0, ""),
+                new TroubleRow(TroubleKind.SEGMENTS_STALE, 8, Reason.NONE, 2, 2, "", 0, ""),
+                new TroubleRow(TroubleKind.SEGMENTS_GONE, 7, Reason.NONE, 2, 1, "", 0, ""),
+                new TroubleRow(TroubleKind.SEGMENTS_UNKNOWN, 7, Reason.NONE, 1, 98, "", 0, ""));
+
+        assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
+                .contains("ERROR SEGMENTS_GONE: 1 segment gone", "extent manager 7: 1 segment on chunk 2")
+                .contains("WARN SEGMENTS_STALE: 42 segments", "extent manager 7: 40 segments, most on chunk 3")
+                .contains("WARN SEGMENTS_UNKNOWN: 98 segments on the disks that no table knows, kept");
+    }
+
+    @Test
     void shouldSayInTimeThatItFillsUp() {
         seen.headroom = room(9 * TIB, TIB);
         assertThat(seen.diagnosis().findings())
