@@ -23,6 +23,7 @@ public final class TextReader extends Reader {
     public static final int MAX_CHARACTERS = 1 << 20;
 
     private static final int BUFFER_BYTES = 8_192;
+    private static final int PART_CHARACTERS = 512;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private final InputStream in;
@@ -55,14 +56,16 @@ public final class TextReader extends Reader {
      */
     public static String read(final Path file) throws IOException {
         // Its length is not asked for: a pipe or a device has none.
-        final CharBuffer text = CharBuffer.allocate(MAX_CHARACTERS + 1);
-        try (BufferedReader reader = of(Files.newInputStream(file))) {
-            while (text.hasRemaining() && reader.read(text) >= 0) {}
+        final StringBuilder text = new StringBuilder();
+        final char[] part = new char[PART_CHARACTERS];
+        try (Reader reader = new TextReader(Files.newInputStream(file))) {
+            for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
+                if (text.append(part, 0, count).length() > MAX_CHARACTERS) {
+                    throw new IOException("it is larger than 1 MiB, which no such file is");
+                }
+            }
         }
-        if (!text.hasRemaining()) {
-            throw new IOException("it is larger than 1 MiB, which no such file is");
-        }
-        return text.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
+        return text.toString().replace("\r\n", "\n").replace('\r', '\n');
     }
 
     @Override

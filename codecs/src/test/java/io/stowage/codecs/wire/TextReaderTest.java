@@ -6,11 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,5 +91,17 @@ class TextReaderTest {
         Files.writeString(file, "#", StandardOpenOption.APPEND);
 
         assertThatThrownBy(() -> TextReader.read(file)).hasMessage("it is larger than 1 MiB, which no such file is");
+    }
+
+    @Test
+    void shouldTakeLittleMemoryForASmallFile(@TempDir final Path folder) throws IOException {
+        final Path file = Files.writeString(folder.resolve("small"), "CHUNK=00\n");
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        assertThat(TextReader.read(file)).isEqualTo("CHUNK=00\n");
+
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        TextReader.read(file);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(64 << 10);
     }
 }
