@@ -3,13 +3,36 @@ package io.stowage.client;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SecretsReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Secrets of a file, read again for each session: a service runs for years, and secrets change. */
+/**
+ * Secrets of a file, looked at again for each session: a service runs for years, and secrets change. Thousands of clients that connect at
+ * once share one reading, as long as the file stays as it is.
+ */
 final class SecretsInFile {
     private static final byte[] NONE = {};
+
+    /** A file that was written so shortly ago may be written again under the same time stamp. */
+    private static final long SETTLED_MS = 2_000;
+
+    /** A reading is shared for so long, whatever the file's attributes say. */
+    private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Map<Path, Reading> READINGS = new ConcurrentHashMap<>();
+
+    private record Version(@Nullable Object inode, FileTime written, long size, Set<PosixFilePermission> mode) {}
+
+    private record Reading(Version version, long atNs, Map<String, List<byte[]>> secrets) {}
 
     private final Path file;
     private Map<String, List<byte[]>> last;
@@ -17,7 +40,7 @@ final class SecretsInFile {
     SecretsInFile(final Path file) {
         this.file = file;
         try {
-            last = SecretsReader.read(file);
+            last = read(file);
         } catch (final IOException e) {
             throw new StowageException(String.valueOf(e.getMessage()));
         }
@@ -26,7 +49,7 @@ final class SecretsInFile {
     /** The first secret of a role; empty if it has none. What cannot be read now was readable before, and may be half written. */
     byte[] of(final Role role) {
         try {
-            last = SecretsReader.read(file);
+            last = read(file);
         } catch (final IOException halfWritten) {
             return firstOf(role);
         }
@@ -37,6 +60,32 @@ final class SecretsInFile {
         if (firstOf(role).length == 0) {
             throw new StowageException("the secrets file " + file + " has no secret of " + role
                     + "; 'stowage init' writes" + " a file for each kind of machine");
+        }
+    }
+
+    private static Map<String, List<byte[]>> read(final Path file) throws IOException {
+        final Version version = settledVersion(file);
+        final Reading shared = READINGS.get(file);
+        if (shared != null && shared.version().equals(version) && System.nanoTime() - shared.atNs() < FRESH_NS) {
+            return shared.secrets();
+        }
+        final Map<String, List<byte[]>> secrets = SecretsReader.read(file);
+        if (version != null) {
+            READINGS.put(file, new Reading(version, System.nanoTime(), secrets));
+        }
+        return secrets;
+    }
+
+    /** Null where the attributes would not show a change; what is wrong with the file, reading it will say. */
+    private static @Nullable Version settledVersion(final Path file) {
+        try {
+            final PosixFileAttributes now = Files.readAttributes(file, PosixFileAttributes.class);
+            final FileTime written = now.lastModifiedTime();
+            return now.isRegularFile() && System.currentTimeMillis() - written.toMillis() > SETTLED_MS
+                    ? new Version(now.fileKey(), written, now.size(), now.permissions())
+                    : null;
+        } catch (final IOException | UnsupportedOperationException unknown) {
+            return null;
         }
     }
 

@@ -1,0 +1,51 @@
+package io.stowage.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.codecs.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients share what was read of a secrets file, and miss no change of it. */
+class SecretsInFileTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldSeeEachChangeAtOnce() throws IOException {
+        final Path file = write("01", 1_000);
+        final SecretsInFile secrets = new SecretsInFile(file);
+
+        write("02", 2_000);
+        assertThat(secrets.of(Role.CHUNK)).containsOnly(2);
+
+        // Twice within one tick of the file system's clock.
+        final long recentMs = System.currentTimeMillis() + 60_000;
+        write("03", recentMs);
+        assertThat(secrets.of(Role.CHUNK)).containsOnly(3);
+        write("04", recentMs);
+        assertThat(secrets.of(Role.CHUNK)).containsOnly(4);
+    }
+
+    @Test
+    void shouldRefuseAFileThatOthersMayReadThoughItWasReadBefore() throws IOException {
+        final Path file = write("01", 1_000);
+        assertThat(new SecretsInFile(file).of(Role.CHUNK)).containsOnly(1);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        assertThatThrownBy(() -> new SecretsInFile(file)).hasMessageContaining("chmod 600");
+    }
+
+    private Path write(final String hexByte, final long writtenMs) throws IOException {
+        final Path file = Files.writeString(folder.resolve("secrets"), "CHUNK=" + hexByte.repeat(32));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        return Files.setLastModifiedTime(file, FileTime.fromMillis(writtenMs));
+    }
+}
