@@ -124,7 +124,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         if (protocol.state() == ChunkState.REOPEN) {
             protocol.onDisconnected();
             link.reopen();
-            work++;
+            work += 1 + link.poll(frameHandler);
         }
         return work + protocol.poll(clock.nanoTime());
     }

@@ -28,6 +28,7 @@ final class ClusterTransportConnect implements TransportConnect {
     private final ClusterMembers members;
     private final CommandIdentity identity;
     private final Deadline deadline;
+    private final long beganNs;
     private final Future<String> responses;
     private final Handshake handshake;
     private final ClusterEgress egress = new ClusterEgress();
@@ -47,6 +48,7 @@ final class ClusterTransportConnect implements TransportConnect {
         this.identity = identity;
         this.deadline = deadline;
         handshake = new Handshake(context, identity);
+        beganNs = context.nanoClock().nanoTime();
         responses = context.findResponseChannel();
     }
 
@@ -100,13 +102,18 @@ final class ClusterTransportConnect implements TransportConnect {
 
     /** As soon as it is known where the members can answer. */
     private @Nullable LeaderSearch startSearch() {
+        final boolean isOver = deadline.isOver(context.nanoClock());
         final String responseChannel = Lookup.poll(responses);
+        if (isOver) {
+            final String suspected = responseChannel == null && ResponseChannel.needsNameService(context.channel())
+                    ? "the name service did not answer; check the host names, or use addresses"
+                    : Deadline.BUSY;
+            throw new StowageException("no session with " + context.channel() + " " + deadline.text() + ": "
+                    + deadline.cause(beganNs, suspected));
+        }
         if (responseChannel != null) {
             search = new LeaderSearch(
                     context, members, identity, new ClusterCredentials(handshake), egress, responseChannel, deadline);
-        } else if (deadline.isOver(context.nanoClock())) {
-            throw new StowageException("no session with " + context.channel() + " " + deadline.text()
-                    + ": the name service did not answer; check the host names, or use addresses");
         }
         return search;
     }

@@ -12,21 +12,30 @@ import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a chunk over plain datagrams: what is lost is said again by the chunk's protocol, which repeats itself anyway. The server holds nothing for it but a
- * row, and no stream.
+ * The session of a chunk over plain datagrams. The server holds nothing for it but a row, and no stream.
+ *
+ * <p>The server answers every frame, and a chunk may say each twice. So a frame without an answer is sent again after a second, and once
+ * more: a lost datagram does not end the session, and a server that stands still is noticed in five seconds.
  */
 final class DatagramTransport implements Transport {
     private static final int STANDALONE = -1;
     private static final int RECEIVE_LIMIT = 16;
     private static final int LOST_AFTER_SENT = 3;
+    private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int FIRST_BUFFER_LENGTH = 512;
     private static final Header NO_HEADER = new Header(0, 0);
+
+    /** Room for the longest datagram, once for all sessions of a thread. Their own buffers grow with what they send and get. */
+    private static final ThreadLocal<ByteBuffer> LANDING =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(DatagramSeal.MAX_LENGTH));
 
     private final SessionContext context;
     private final CommandIdentity identity;
@@ -35,33 +44,42 @@ final class DatagramTransport implements Transport {
     private final long sessionId;
     private final int maxCommandLength;
     private final boolean hasOthers;
-    private final byte[] sent = new byte[DatagramSeal.MAX_LENGTH];
-    private final byte[] received = new byte[DatagramSeal.MAX_LENGTH];
-    private final ByteBuffer out = ByteBuffer.wrap(sent);
-    private final ByteBuffer in = ByteBuffer.wrap(received);
+    private byte[] sent = new byte[FIRST_BUFFER_LENGTH];
+    private byte[] received = new byte[FIRST_BUFFER_LENGTH];
+    private ByteBuffer out = ByteBuffer.wrap(sent);
     private final UnsafeBuffer frame = new UnsafeBuffer(received);
+    private int sentLength;
     private int waitingLength;
     private int unanswered;
+    private long lastSentNs;
     private long lastHeardNs;
+    private long lastLateNs;
+    private long silenceNs;
     private @Nullable String loss;
 
+    /**
+     * The session that a handshake has opened.
+     *
+     * @param roundTripNs that the handshake's answers took: a server that is far away is not silent.
+     * @param hasOthers   whether the channel names several members.
+     */
     DatagramTransport(
             final SessionContext context,
             final CommandIdentity identity,
             final DatagramChannel channel,
-            final byte[] secret,
-            final byte[] nonce,
-            final long sessionId,
-            final int maxCommandLength,
+            final Handshake opened,
+            final long roundTripNs,
             final boolean hasOthers) {
         this.context = context;
         this.identity = identity;
         this.channel = channel;
-        this.sessionId = sessionId;
-        this.maxCommandLength = maxCommandLength;
         this.hasOthers = hasOthers;
-        this.seal = new DatagramSeal(false, secret, nonce, sessionId, identity.sender());
+        sessionId = opened.sessionId();
+        maxCommandLength = opened.maxCommandLength();
+        silenceNs = Math.max(SILENCE_NS, 2 * roundTripNs);
+        seal = new DatagramSeal(false, opened.secret(), opened.nonce(), sessionId, identity.sender());
         lastHeardNs = context.nanoClock().nanoTime();
+        lastLateNs = lastHeardNs;
     }
 
     @Override
@@ -81,9 +99,19 @@ final class DatagramTransport implements Transport {
 
     @Override
     public long offer(final DirectBuffer source, final int offset, final int length) {
+        sentLength = DatagramSeal.FRAME_OFFSET + length;
+        if (sentLength > sent.length) {
+            sent = new byte[BitUtil.findNextPositivePowerOfTwo(sentLength)];
+            out = ByteBuffer.wrap(sent);
+        }
         source.getBytes(offset, sent, DatagramSeal.FRAME_OFFSET, length);
-        seal.seal(sent, DatagramSeal.FRAME_OFFSET + length);
-        out.clear().limit(DatagramSeal.FRAME_OFFSET + length);
+        return send();
+    }
+
+    /** Sends the last frame under the next sequence number. */
+    private long send() {
+        seal.seal(sent, sentLength);
+        out.clear().limit(sentLength);
         try {
             if (channel.write(out) == 0) {
                 return OfferCode.BACK_PRESSURED;
@@ -95,11 +123,27 @@ final class DatagramTransport implements Transport {
             return OfferCode.NOT_CONNECTED;
         }
         unanswered++;
+        lastSentNs = context.nanoClock().nanoTime();
         return 1;
     }
 
     @Override
     public int poll(final ControlledFragmentHandler frames) {
+        // Judged before the socket is read: what arrives while this thread stands still is not missing.
+        final boolean isOverdue = unanswered > 0 && context.nanoClock().nanoTime() - lastSentNs >= REPEAT_NS;
+        final boolean isSilent = isOverdue && context.nanoClock().nanoTime() - lastHeardNs >= silenceNs;
+        final int count = deliver(frames);
+        if (isOverdue && count == 0 && unanswered > 0 && loss == null) {
+            if (unanswered < LOST_AFTER_SENT) {
+                send();
+            } else if (isSilent) {
+                loss = "the server does not answer any more; check that it runs";
+            }
+        }
+        return count;
+    }
+
+    private int deliver(final ControlledFragmentHandler frames) {
         int count = 0;
         while (count < RECEIVE_LIMIT && (waitingLength > 0 || receive())) {
             final ControlledFragmentHandler.Action action = frames.onFragment(
@@ -119,13 +163,11 @@ final class DatagramTransport implements Transport {
     /** Takes the next datagram that is one of the session; false where there is none. */
     private boolean receive() {
         try {
-            in.clear();
-            int length = channel.read(in);
+            int length = read();
             while (length > 0) {
                 if (DatagramSeal.isOfSession(received, length)) {
                     if (seal.opens(received, length)) {
-                        lastHeardNs = context.nanoClock().nanoTime();
-                        unanswered = 0;
+                        onHeard();
                         waitingLength = length;
                         return true;
                     }
@@ -135,8 +177,7 @@ final class DatagramTransport implements Transport {
                         return false;
                     }
                 }
-                in.clear();
-                length = channel.read(in);
+                length = read();
             }
         } catch (final PortUnreachableException nobodyThere) {
             onNobodyThere();
@@ -144,6 +185,30 @@ final class DatagramTransport implements Transport {
             loss = "the network refuses datagrams from " + context.channel() + " (" + e.getMessage() + ")";
         }
         return false;
+    }
+
+    /** A server whose answers have needed no repeat for a while is no longer given the patience of a slow handshake. */
+    private void onHeard() {
+        lastHeardNs = context.nanoClock().nanoTime();
+        if (unanswered > 1) {
+            lastLateNs = lastHeardNs;
+        } else if (lastHeardNs - lastLateNs > silenceNs) {
+            silenceNs = SILENCE_NS;
+        }
+        unanswered = 0;
+    }
+
+    private int read() throws IOException {
+        final ByteBuffer landing = LANDING.get().clear();
+        final int length = channel.read(landing);
+        if (length > received.length) {
+            received = new byte[BitUtil.findNextPositivePowerOfTwo(length)];
+            frame.wrap(received);
+        }
+        if (length > 0) {
+            landing.get(0, received, 0, length);
+        }
+        return length;
     }
 
     /** Of a cluster another member will lead; a server that stands alone may be about to start, and the datagram is as good as lost on the way. */
@@ -161,11 +226,6 @@ final class DatagramTransport implements Transport {
 
     @Override
     public @Nullable String loss() {
-        if (loss == null
-                && unanswered >= LOST_AFTER_SENT
-                && context.nanoClock().nanoTime() - lastHeardNs > SILENCE_NS) {
-            loss = "the server does not answer any more; check that it runs";
-        }
         return loss;
     }
 

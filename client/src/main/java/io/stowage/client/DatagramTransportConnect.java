@@ -1,59 +1,67 @@
 package io.stowage.client;
 
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.frame.FrameReader;
+import io.stowage.codecs.ChallengeDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a session over datagrams by the words of {@link Handshake}. What is not answered is said anew, from the beginning and less and less often; of the members of a
- * cluster one after the other is asked, until the leader is found.
+ * Opens a session over datagrams by the words of {@link Handshake}. All members of a cluster are asked at once, from one socket.
+ *
+ * <p>No timer ever throws an answer away. Only the request is repeated, less and less often and under one id, so a challenge counts
+ * whichever repeat it answers. After a proof the requests go on under a new id, and the verdict is awaited until one of them is
+ * challenged: the server answers in order, so the proof or its verdict was lost then, and the new challenge is proved.
  */
 final class DatagramTransportConnect implements TransportConnect {
-    private static final int LONGEST_ANSWER = 4 << 10;
+    private static final int LONGEST_ANSWER = 1 << 10;
+    private static final int RECEIVE_LIMIT = 64;
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Where the answer comes. With it the request is no shorter than any answer, so that nobody can have a server flood others. */
+    /** A server sends no more than it received. With this text a request is as long as a refusal without words. */
     private static final String RESPONSE_CHANNEL = "datagram";
+
+    /** A proof is padded to so many bytes, which leaves the server room for the words of a refusal. */
+    private static final int PROOF_LENGTH = 256;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SessionContext context;
     private final CommandIdentity identity;
-    private final List<InetSocketAddress> doors;
-    private final Deadline deadline;
-    /** By door: the question where its name leads, while there is one. */
-    private final List<@Nullable Future<InetSocketAddress>> lookups;
-
+    private final DatagramDoors doors;
     private final byte[] bytes = new byte[LONGEST_ANSWER];
     private final ByteBuffer datagram = ByteBuffer.wrap(bytes);
     private final UnsafeBuffer frame = new UnsafeBuffer(bytes);
+    private final FrameReader reader = new FrameReader();
 
-    private Handshake handshake;
+    private Deadline deadline;
     private ConnectState state = ConnectState.SEND_CONNECT_REQUEST;
+    private long stateSinceNs;
     private @Nullable DatagramChannel channel;
-    private int door;
-    private int askedInRound;
-    private boolean isElsewhere;
+
+    /** Awaits a challenge. */
+    private Handshake asking;
+
+    private ByteBuffer request;
+
+    /** Awaits the verdict on the last proof. */
+    private @Nullable Handshake proving;
+
+    private long challengedAfterNs;
+    private boolean isFollowerHeard;
     private long pauseNs = FIRST_PAUSE_NS;
     private long repeatNs;
-    private String trouble = "";
 
     DatagramTransportConnect(final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
         if (identity.role() != Role.CHUNK) {
@@ -64,14 +72,15 @@ final class DatagramTransportConnect implements TransportConnect {
         }
         this.context = context;
         this.identity = identity;
+        this.deadline = deadline;
         // Nothing proves an answer to the handshake but its id: who does not see the request must not be able to refuse
         // it.
         identity.skip(RANDOM.nextInt(Integer.MAX_VALUE));
-        doors = DatagramChannelName.parse(context.channel());
-        door = RANDOM.nextInt(doors.size());
-        handshake = new Handshake(context, identity);
-        this.deadline = deadline;
-        lookups = new ArrayList<>(Collections.nCopies(doors.size(), null));
+        doors = new DatagramDoors(context.channel());
+        asking = new Handshake(context, identity);
+        request = requestOf(asking);
+        stateSinceNs = context.nanoClock().nanoTime();
+        repeatNs = stateSinceNs;
     }
 
     @Override
@@ -81,56 +90,27 @@ final class DatagramTransportConnect implements TransportConnect {
 
     @Override
     public @Nullable Transport poll() {
+        // Read before the socket is: what arrives while this thread stands still is not missing.
         final long nowNs = context.nanoClock().nanoTime();
         try {
-            final DatagramChannel open = open(nowNs);
-            if (open != null) {
-                speak(open, nowNs);
+            final DatagramChannel open = open();
+            final Transport transport = receive(open);
+            if (transport != null) {
+                return transport;
             }
-        } catch (final PortUnreachableException nobodyThere) {
-            // A server may be about to start: it is asked again.
-            isElsewhere = doors.size() > 1;
+            ask(open, nowNs);
+            if (deadline.isOverAt(nowNs)) {
+                throw new StowageException("no session on " + context.channel() + " " + deadline.text() + " (" + state
+                        + "): " + deadline.cause(stateSinceNs, suspectedCause()) + doors.troubleText());
+            }
+            return null;
         } catch (final IOException e) {
-            if (doors.size() == 1) {
-                throw fail(new StowageException("no datagram can be sent to " + context.channel() + " ("
-                        + e.getMessage() + "); check the network"));
-            }
-            isElsewhere = true;
-            trouble = " (" + e.getMessage() + ")";
+            release();
+            throw cannotSend(" (" + e.getMessage() + ")");
+        } catch (final StowageException failure) {
+            release();
+            throw failure;
         }
-        final StowageException refusal = handshake.refusal();
-        if (refusal != null && refusal.result() != ResultCode.NOT_LEADER) {
-            throw fail(refusal);
-        }
-        if (state == ConnectState.DONE) {
-            return new DatagramTransport(
-                    context,
-                    identity,
-                    Objects.requireNonNull(channel),
-                    handshake.secret(),
-                    handshake.nonce(),
-                    handshake.sessionId(),
-                    handshake.maxCommandLength(),
-                    doors.size() > 1);
-        }
-        if (nowNs - deadline.atNs() >= 0) {
-            throw fail(new StowageException("no session on " + context.channel() + " " + deadline.text() + " (" + state
-                    + "): "
-                    + (channel == null && lookups.get(door) != null
-                            ? "the name service did not answer; check the host name, or use an address"
-                            : "nobody serves chunks there; check that the server runs, or that a member of the cluster"
-                                    + " leads, and server.datagram-port")
-                    + trouble));
-        }
-        isElsewhere |= refusal != null;
-        if (nowNs - repeatNs >= 0) {
-            askedInRound = 0;
-            pauseNs = Math.min(pauseNs * 2, LONGEST_PAUSE_NS);
-            askNext();
-        } else if (isElsewhere && askedInRound < doors.size()) {
-            askNext();
-        }
-        return null;
     }
 
     @Override
@@ -140,92 +120,121 @@ final class DatagramTransportConnect implements TransportConnect {
         }
     }
 
-    private void speak(final DatagramChannel open, final long nowNs) throws IOException {
-        switch (state) {
-            case SEND_CONNECT_REQUEST -> {
-                repeatNs = nowNs + pauseNs;
-                askedInRound++;
-                state = ConnectState.AWAIT_CHALLENGE;
-                send(open, handshake.encodeConnectRequest(0, RESPONSE_CHANNEL));
-            }
-            case AWAIT_CHALLENGE, AWAIT_SESSION_EVENT -> receive(open);
-            default -> {}
+    private DatagramChannel open() throws IOException {
+        DatagramChannel open = channel;
+        if (open == null) {
+            open = DatagramChannel.open();
+            channel = open;
+            open.configureBlocking(false);
         }
+        return open;
     }
 
-    private void askNext() {
-        isElsewhere = false;
-        handshake = new Handshake(context, identity);
-        state = ConnectState.SEND_CONNECT_REQUEST;
-        if (doors.size() > 1) {
-            CloseHelper.close(context.errorHandler(), channel);
-            channel = null;
-            door = (door + 1) % doors.size();
-        }
-    }
-
-    /** Null while it is not known where the name leads. */
-    private @Nullable DatagramChannel open(final long nowNs) throws IOException {
-        final DatagramChannel found = channel;
-        if (found != null) {
-            return found;
-        }
-        final InetSocketAddress name = doors.get(door);
-        Future<InetSocketAddress> lookup = lookups.get(door);
-        if (lookup == null) {
-            lookup = Lookup.address(name);
-            lookups.set(door, lookup);
+    private void ask(final DatagramChannel open, final long nowNs) {
+        if (nowNs - repeatNs >= 0) {
             repeatNs = nowNs + pauseNs;
+            pauseNs = Math.min(pauseNs * 2, LONGEST_PAUSE_NS);
+            doors.askAll();
         }
-        final InetSocketAddress address = Lookup.poll(lookup);
-        if (address == null) {
-            return null;
+        if (doors.send(open, request) && state == ConnectState.SEND_CONNECT_REQUEST) {
+            advance(ConnectState.AWAIT_CHALLENGE);
         }
-        lookups.set(door, null);
-        if (address.isUnresolved()) {
-            repeatNs = nowNs + pauseNs;
-            askedInRound++;
-            throw new IOException("there is no host " + name.getHostString());
+        if (state == ConnectState.SEND_CONNECT_REQUEST && doors.areAllInTrouble()) {
+            throw cannotSend(doors.troubleText());
         }
-        final DatagramChannel opened = DatagramChannel.open();
-        channel = opened;
-        opened.configureBlocking(false);
-        opened.connect(address);
-        return opened;
     }
 
-    private void receive(final DatagramChannel from) throws IOException {
-        datagram.clear();
-        int length = from.read(datagram);
-        while (length > 0 && state != ConnectState.DONE) {
-            switch (handshake.onFrame(frame, 0, length)) {
-                case CHALLENGE -> {
-                    send(from, handshake.encodeChallengeResponse());
-                    state = ConnectState.AWAIT_SESSION_EVENT;
-                }
-                case OPEN -> state = ConnectState.DONE;
-                case NOTHING, REFUSED -> {}
+    private @Nullable Transport receive(final DatagramChannel open) throws IOException {
+        for (int i = 0; i < RECEIVE_LIMIT && state != ConnectState.SEND_CONNECT_REQUEST; i++) {
+            if (!(open.receive(datagram.clear()) instanceof final InetSocketAddress from)) {
+                return null;
             }
-            if (state != ConnectState.DONE) {
-                datagram.clear();
-                length = from.read(datagram);
+            final int length = datagram.position();
+            if (!doors.isAsked(from) || !reader.wrap(frame, 0, length)) {
+                continue;
             }
+            final Handshake proved = proving;
+            if (hears(asking, length) == Handshake.Heard.CHALLENGE) {
+                prove(open, from);
+            } else if (proved != null
+                    // A repeated challenge must not replace the nonce that was proved.
+                    && reader.templateId() != ChallengeDecoder.TEMPLATE_ID
+                    && hears(proved, length) == Handshake.Heard.OPEN) {
+                open.connect(from);
+                final long roundTripNs =
+                        Math.min(challengedAfterNs, context.nanoClock().nanoTime() - stateSinceNs);
+                state = ConnectState.DONE;
+                return new DatagramTransport(context, identity, open, proved, roundTripNs, doors.count() > 1);
+            }
+        }
+        return null;
+    }
+
+    /** Throws a refusal, unless it only says that another member leads. */
+    private Handshake.Heard hears(final Handshake handshake, final int length) {
+        final Handshake.Heard heard = handshake.onFrame(frame, 0, length);
+        final StowageException refusal = handshake.refusal();
+        if (heard == Handshake.Heard.REFUSED && refusal != null) {
+            if (refusal.result() != ResultCode.NOT_LEADER) {
+                throw refusal;
+            }
+            isFollowerHeard = true;
+        }
+        return heard;
+    }
+
+    private void prove(final DatagramChannel open, final InetSocketAddress challenger) throws IOException {
+        open.send(copyOf(asking, asking.encodeChallengeResponse(), PROOF_LENGTH), challenger);
+        proving = asking;
+        asking = new Handshake(context, identity);
+        request = requestOf(asking);
+        final long nowNs = context.nanoClock().nanoTime();
+        repeatNs = nowNs + pauseNs;
+        if (state == ConnectState.AWAIT_CHALLENGE) {
+            challengedAfterNs = nowNs - stateSinceNs;
+            advance(ConnectState.AWAIT_SESSION_EVENT);
         }
     }
 
-    private void send(final DatagramChannel to, final int length) throws IOException {
-        final byte[] message = new byte[length];
-        handshake.buffer().getBytes(0, message);
-        to.write(ByteBuffer.wrap(message));
+    private void advance(final ConnectState next) {
+        state = next;
+        stateSinceNs = context.nanoClock().nanoTime();
+        deadline = deadline.ofStep(stateSinceNs);
     }
 
-    private StowageException fail(final StowageException failure) {
-        release();
-        return failure;
+    private String suspectedCause() {
+        if (state == ConnectState.AWAIT_SESSION_EVENT) {
+            return "the server sent its challenge, but no verdict on the proof; check its load, and whether the network"
+                    + " loses datagrams";
+        }
+        if (state == ConnectState.SEND_CONNECT_REQUEST) {
+            return doors.awaitsNameService()
+                    ? "the name service did not answer; check the host name, or use an address"
+                    : Deadline.BUSY;
+        }
+        return isFollowerHeard
+                ? "a member answered, but none that leads; check that a majority of the members runs, and that the"
+                        + " channel names all"
+                : "nobody answered the request; check that the server runs, its server.datagram-port, and that UDP"
+                        + " passes";
+    }
+
+    private StowageException cannotSend(final String why) {
+        return new StowageException("no datagram can be sent to " + context.channel() + why + "; check the network");
     }
 
     private void release() {
         CloseHelper.close(context.errorHandler(), channel);
         state = ConnectState.FAILED;
+    }
+
+    private static ByteBuffer requestOf(final Handshake handshake) {
+        return copyOf(handshake, handshake.encodeConnectRequest(0, RESPONSE_CHANNEL), 0);
+    }
+
+    private static ByteBuffer copyOf(final Handshake handshake, final int length, final int paddedLength) {
+        final byte[] message = new byte[Math.max(length, paddedLength)];
+        handshake.buffer().getBytes(0, message, 0, length);
+        return ByteBuffer.wrap(message);
     }
 }

@@ -24,13 +24,15 @@ final class DirectTransportConnect implements TransportConnect {
 
     private final SessionContext context;
     private final CommandIdentity identity;
-    private final Deadline deadline;
     private final Future<String> responses;
     private final int responseStreamId;
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onFragment);
     private final Handshake handshake;
 
+    private Deadline deadline;
     private ConnectState state = ConnectState.ADD_SUBSCRIPTION;
+    private ConnectState furthest = state;
+    private long furthestSinceNs;
     private long subscriptionId = NOT_REGISTERED;
     private long publicationId = NOT_REGISTERED;
     private @Nullable Subscription subscription;
@@ -45,6 +47,7 @@ final class DirectTransportConnect implements TransportConnect {
         this.identity = identity;
         handshake = new Handshake(context, identity);
         this.deadline = deadline;
+        furthestSinceNs = context.nanoClock().nanoTime();
         responses = context.findResponseChannel();
         responseStreamId = context.nextResponseStreamId();
     }
@@ -56,6 +59,8 @@ final class DirectTransportConnect implements TransportConnect {
 
     @Override
     public @Nullable Transport poll() {
+        // Read first: what happens while this thread stands still is not missing.
+        final long nowNs = context.nanoClock().nanoTime();
         try {
             switch (state) {
                 case ADD_SUBSCRIPTION -> addSubscription();
@@ -79,7 +84,7 @@ final class DirectTransportConnect implements TransportConnect {
             return new DirectTransport(
                     context, identity, publication, subscription, handshake.sessionId(), handshake.maxCommandLength());
         }
-        if (deadline.isOver(context.nanoClock())) {
+        if (deadline.isOverAt(nowNs)) {
             throw fail(new StowageException(timeoutText()));
         }
         return null;
@@ -206,16 +211,25 @@ final class DirectTransportConnect implements TransportConnect {
 
     private String timeoutText() {
         final String what = switch (state) {
-            case ADD_SUBSCRIPTION -> "the name service did not answer; check the host name, or use an address";
+            case ADD_SUBSCRIPTION ->
+                ResponseChannel.needsNameService(context.channel())
+                        ? "the name service did not answer; check the host name, or use an address"
+                        : Deadline.BUSY;
             case AWAIT_SUBSCRIPTION, ADD_PUBLICATION ->
                 "the media driver did not set up the channels; check that it runs";
             case AWAIT_PUBLICATION -> "no server listens there; start it or check the channel";
             default -> "the server did not answer; check that it runs and can reach " + responseChannel;
         };
-        return "no session on " + context.channel() + " " + deadline.text() + " (" + state + "): " + what;
+        return "no session on " + context.channel() + " " + deadline.text() + " (" + state + "): "
+                + deadline.cause(furthestSinceNs, what);
     }
 
     private void become(final ConnectState next) {
         state = next;
+        if (next.code() > furthest.code()) {
+            furthest = next;
+            furthestSinceNs = context.nanoClock().nanoTime();
+            deadline = deadline.ofStep(furthestSinceNs);
+        }
     }
 }

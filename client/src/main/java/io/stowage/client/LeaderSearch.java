@@ -33,6 +33,7 @@ final class LeaderSearch implements AutoCloseable {
     private final ControlledEgressListener egress;
     private final String responseChannel;
     private final Deadline deadline;
+    private final long beganNs;
     private final int firstAlone = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2);
     private final Set<String> unreachable = new LinkedHashSet<>();
     private long patienceNs = FIRST_PATIENCE_NS;
@@ -56,8 +57,8 @@ final class LeaderSearch implements AutoCloseable {
         this.egress = egress;
         this.responseChannel = responseChannel;
         this.deadline = deadline;
-        attemptContext = newAttemptContext(
-                members.ingressEndpoints(), context.nanoClock().nanoTime());
+        beganNs = context.nanoClock().nanoTime();
+        attemptContext = newAttemptContext(members.ingressEndpoints(), beganNs);
         attempt = AeronCluster.asyncConnect(attemptContext);
     }
 
@@ -152,7 +153,8 @@ final class LeaderSearch implements AutoCloseable {
 
     /** That there is no session within the whole time. */
     String timeoutText(final ConnectState state, final String what) {
-        return "no session with " + context.channel() + " " + deadline.text() + " (" + state + "): " + what;
+        return "no session with " + context.channel() + " " + deadline.text() + " (" + state + "): "
+                + deadline.cause(beganNs, what);
     }
 
     /** Gives the present question up; a session that was found stays. */
@@ -168,9 +170,9 @@ final class LeaderSearch implements AutoCloseable {
         return isReached ? members.ingressEndpoint(firstAlone + alone++) : members.ingressEndpoints();
     }
 
-    /** The last question has what is left, so that there is none for which no time is left. */
+    /** The last question has what is left, so that there is none for which no time is left. Aeron throws at a time that is over. */
     private long patience(final long leftNs) {
-        return leftNs < 2 * patienceNs ? leftNs : patienceNs;
+        return leftNs < 2 * patienceNs ? Math.max(1, leftNs) : patienceNs;
     }
 
     private String noLeaderText() {

@@ -36,6 +36,17 @@ final class ResponseChannel {
         return facing(serverAddress(host, port));
     }
 
+    /** Whether {@link #forIngress} may have to wait for a name server. */
+    static boolean needsNameService(final String ingressChannel) {
+        if (ClusterMembers.isMeantBy(ingressChannel)) {
+            return ClusterMembers.parse(ingressChannel).members().stream()
+                    .anyMatch(member -> Lookup.needsNameService(unbracketed(member.host())));
+        }
+        final String endpoint = ChannelUri.parse(ingressChannel).get(CommonContext.ENDPOINT_PARAM_NAME, "");
+        final int colon = endpoint.lastIndexOf(':');
+        return colon > 0 && Lookup.needsNameService(unbracketed(endpoint.substring(0, colon)));
+    }
+
     /** All members answer on one channel; it faces the first whose name is known, as any may be away. */
     private static String forCluster(final String channel) {
         for (final ClusterMembers.Member member : ClusterMembers.parse(channel).members()) {

@@ -181,7 +181,7 @@ public final class SessionContext implements AutoCloseable {
     Future<String> findResponseChannel() {
         return responseChannel != null || channel.startsWith(CommonContext.IPC_CHANNEL)
                 ? CompletableFuture.completedFuture(responseChannel())
-                : Lookup.start(this::responseChannel);
+                : Lookup.responseChannel(channel);
     }
 
     /**
@@ -518,6 +518,8 @@ public final class SessionContext implements AutoCloseable {
             if (role != Role.CHUNK) {
                 throw new StowageException("only chunks may use " + channel + "; others need an Aeron channel");
             }
+            // Asked for now, so that the first poll need not pass without a request.
+            DatagramChannelName.parse(channel).forEach(Lookup::prefetch);
         } else if (aeron == null) {
             makeAeron(deadline);
         }

@@ -53,6 +53,8 @@ final class SessionLink implements AutoCloseable {
         CLOSED
     }
 
+    private static final int MAX_STEPS = ConnectState.values().length;
+
     private final SessionContext context;
     private final CommandIdentity identity;
     private final Listener listener;
@@ -61,6 +63,7 @@ final class SessionLink implements AutoCloseable {
     private State state = State.BACKING_OFF;
     private @Nullable AsyncConnect connect;
     private @Nullable StowageClient session;
+    private long attemptBeganNs;
     private long notBeforeNs;
     private long delayNs;
 
@@ -179,19 +182,31 @@ final class SessionLink implements AutoCloseable {
         if (context.nanoClock().nanoTime() - notBeforeNs < 0) {
             return context.pollAeron();
         }
-        final Deadline patience = Deadline.after(context, context.connectTimeoutNs());
+        attemptBeganNs = context.nanoClock().nanoTime();
+        final long timeoutNs = context.connectTimeoutNs();
+        final Deadline patience = deadline == null
+                ? Deadline.perStep(context, timeoutNs)
+                : Deadline.after(context, timeoutNs).orEarlier(deadline);
         try {
             context.renewAeron();
-            connect = new AsyncConnect(
-                    context, identity, false, deadline == null ? patience : patience.orEarlier(deadline));
+            connect = new AsyncConnect(context, identity, false, patience);
             state = State.CONNECTING;
         } catch (final StowageException refused) {
             onFailure(refused);
         }
-        return 1;
+        return 1 + pollConnect();
     }
 
+    /** Takes all steps that wait for nothing: where the thread comes round seldom, each poll costs seconds. */
     private int pollConnect() {
+        int steps = 0;
+        while (state == State.CONNECTING && steps < MAX_STEPS && step() > 0) {
+            steps++;
+        }
+        return steps;
+    }
+
+    private int step() {
         final AsyncConnect attempt = connect;
         if (attempt == null) {
             return 0;
@@ -240,10 +255,15 @@ final class SessionLink implements AutoCloseable {
     }
 
     private void onFailure(final StowageException refused) {
-        failure = refused;
+        // A last try that had hardly any time says less than the one before it.
+        final boolean isCutShort =
+                deadline != null && deadline.isNearAt(attemptBeganNs) && deadline.isOver(context.nanoClock());
         final boolean isFinal = refused.result() == ResultCode.WRONG_CLUSTER
                 || refused.result() == ResultCode.FENCED
                 || refused.result() == ResultCode.NOT_AUTHORISED;
+        if (failure == null || isFinal || !isCutShort) {
+            failure = refused;
+        }
         if (isFinal) {
             state = State.REFUSED;
         } else {

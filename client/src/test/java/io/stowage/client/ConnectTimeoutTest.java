@@ -14,12 +14,16 @@ import io.stowage.client.scripted.Waiting;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Calls that connect end when their time is over, and say why. The time is that of a clock which only moves while they wait, and not before they have come as far as the
@@ -153,6 +158,33 @@ class ConnectTimeoutTest {
 
         assertInTime();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"aeron:ipc", "aeron:udp?endpoint=localhost:%d", "cluster:0=localhost:%d", "datagram:localhost:%d"
+            })
+    void shouldBlameNobodyElseWhereThisThreadStoodStill(final String channel) throws IOException {
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            // given
+            final SessionContext context =
+                    context(() -> {}, () -> false).role(Role.CHUNK).channel(channel.formatted(silent.getLocalPort()));
+            try (AsyncConnect connect = StowageClient.asyncConnect(context)) {
+                if (!ServerChannel.isDatagram(channel)) {
+                    final Future<String> lookup = context.findResponseChannel();
+                    new Waiting(() -> {}).until("the name is known", lookup::isDone);
+                }
+
+                // when
+                clock.set(2 * TIMEOUT_NS);
+
+                // then
+                assertThatThrownBy(connect::poll)
+                        .isInstanceOf(StowageException.class)
+                        .hasMessageContaining("this machine is")
+                        .hasMessageEndingWith("allow more time");
+            }
+        }
     }
 
     @Test

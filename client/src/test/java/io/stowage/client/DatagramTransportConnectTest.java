@@ -2,10 +2,13 @@ package io.stowage.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.scripted.ScriptedNames;
 import io.stowage.codecs.ConnectRequestDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -25,6 +28,23 @@ class DatagramTransportConnectTest {
             assertThat(first).isGreaterThan(1);
             assertThat(second).isGreaterThan(1).isNotEqualTo(first);
         }
+    }
+
+    @Test
+    void shouldStartNoThreadForEachClientWhoseNameIsLookedUp() {
+        final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        final long before = threads.getTotalStartedThreadCount();
+
+        for (int i = 0; i < 100; i++) {
+            try (AsyncConnect connect = StowageClient.asyncConnect(new SessionContext()
+                    .channel("datagram:" + ScriptedNames.UNANSWERED + ":5708")
+                    .role(Role.CHUNK)
+                    .incarnation(1))) {
+                assertThat(connect.poll()).isNull();
+            }
+        }
+
+        assertThat(threads.getTotalStartedThreadCount() - before).isLessThan(10);
     }
 
     private static long idOfRequest(final DatagramSocket server) throws IOException {

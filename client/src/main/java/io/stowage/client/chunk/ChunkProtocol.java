@@ -59,6 +59,7 @@ public final class ChunkProtocol {
     private long newestFence = ChunkMeasurement.NO_FENCE;
     private int fenceEpoch;
     private long awaitedCorrelationId;
+    private long firstAwaitedCorrelationId;
     private long deadlineNs;
     private boolean timed;
     private long dueNs;
@@ -174,9 +175,9 @@ public final class ChunkProtocol {
         return switch (state) {
             case DISCONNECTED, REOPEN, STOPPED -> 0;
             case REGISTER_NODE -> registerNode(out, nowNs);
-            case AWAIT_NODE -> retryIfLate(ChunkState.REGISTER_NODE, nowNs);
+            case AWAIT_NODE -> isLate(nowNs) ? registerNode(out, nowNs) : 0;
             case REGISTER_CHUNK -> registerChunk(out, nowNs);
-            case AWAIT_CHUNK -> retryIfLate(ChunkState.REGISTER_CHUNK, nowNs);
+            case AWAIT_CHUNK -> isLate(nowNs) ? registerChunk(out, nowNs) : 0;
             case ALIVE -> keepAlive(out, nowNs);
         };
     }
@@ -336,7 +337,8 @@ public final class ChunkProtocol {
     private int keepAlive(final FrameSink out, final long nowNs) {
         final boolean waits = awaitedCorrelationId != 0 && nowNs - deadlineNs < 0;
         if (wantsPeers && !waits) {
-            // Whoever gets no answer asks again one day.
+            // Whoever gets no answer asks again one day. Its refusal is not to be taken for that of a keepalive.
+            awaitedCorrelationId = 0;
             wantsPeers = out.offer(frames.buffer(), 0, frames.findPeers(identity, identity.nextCorrelationId())) < 0;
             return wantsPeers ? 0 : 1;
         }
@@ -371,23 +373,29 @@ public final class ChunkProtocol {
         if (out.offer(frames.buffer(), 0, length) < 0) {
             return 0;
         }
+        if (awaitedCorrelationId == 0) {
+            firstAwaitedCorrelationId = correlationId;
+        }
         awaitedCorrelationId = correlationId;
         deadlineNs = nowNs + settings.requestTimeoutNs();
         state = next;
         return 1;
     }
 
-    private int retryIfLate(final ChunkState retryState, final long nowNs) {
-        if (nowNs - deadlineNs < 0) {
-            return 0;
-        }
-        state = retryState;
-        return 1;
+    private boolean isLate(final long nowNs) {
+        return nowNs - deadlineNs >= 0;
+    }
+
+    /** What was sent again is answered by the reply to any of its tries. */
+    private boolean isAwaited(final ReplyHeaderDecoder header) {
+        return awaitedCorrelationId != 0
+                && header.correlationId() >= firstAwaitedCorrelationId
+                && header.correlationId() <= awaitedCorrelationId;
     }
 
     private void onChunkReply(final RegisterChunkReplyDecoder reply, final long nowNs) {
         final ReplyHeaderDecoder header = reply.header();
-        if (header.correlationId() != awaitedCorrelationId || header.result() != ResultCode.OK) {
+        if (!isAwaited(header) || header.result() != ResultCode.OK) {
             onReply(header, reply.expected(), reply.found(), nowNs);
             return;
         }
@@ -417,7 +425,7 @@ public final class ChunkProtocol {
             onReply(header, reply.expected(), reply.found(), nowNs);
             return;
         }
-        if (header.correlationId() == awaitedCorrelationId) {
+        if (isAwaited(header)) {
             awaitedCorrelationId = 0;
         }
         isAccepted = true;
@@ -437,7 +445,7 @@ public final class ChunkProtocol {
     }
 
     private void onReply(final ReplyHeaderDecoder header, final long expected, final long found, final long nowNs) {
-        if (header.correlationId() != awaitedCorrelationId) {
+        if (!isAwaited(header)) {
             return;
         }
         awaitedCorrelationId = 0;

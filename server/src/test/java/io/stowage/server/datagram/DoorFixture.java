@@ -27,10 +27,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class DoorFixture implements DatagramHost {
     static final int CHUNK = 7;
 
-    private static final UUID CLUSTER = new UUID(1, 2);
-    private static final byte[] SECRET = new byte[Secrets.GENERATED_LENGTH];
+    static final UUID CLUSTER = new UUID(1, 2);
+    static final byte[] SECRET = new byte[Secrets.GENERATED_LENGTH];
 
-    final DatagramLink link = new DatagramLink(4 << 10);
+    final DatagramLink link = new DatagramLink(16 << 10);
     final Deque<byte[]> sent = new ArrayDeque<>();
     final DatagramSessions sessions = new DatagramSessions(
             new SessionContext().secrets(new Secrets(Map.of(Role.CHUNK, SECRET))),
@@ -113,7 +113,7 @@ final class DoorFixture implements DatagramHost {
                 (kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE, Integer.MAX_VALUE);
     }
 
-    private static byte[] bytes(final UnsafeBuffer frame) {
+    static byte[] bytes(final UnsafeBuffer frame) {
         final byte[] bytes = new byte[frame.capacity()];
         frame.getBytes(0, bytes);
         return bytes;
