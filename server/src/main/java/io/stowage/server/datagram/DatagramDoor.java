@@ -11,6 +11,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
@@ -24,7 +25,7 @@ public final class DatagramDoor implements AutoCloseable {
     private static final int AT_A_TIME = 64;
 
     /** While answers are awaited from the loop, and while there is nothing to wait for but events. */
-    private static final long BUSY_PAUSE_MS = 1;
+    private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long IDLE_PAUSE_MS = 100;
     private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -110,8 +111,11 @@ public final class DatagramDoor implements AutoCloseable {
                     nextSweepNs = nowNs + SWEEP_INTERVAL_NS;
                     sessions.sweep(nowNs);
                 }
-                if (work == 0) {
-                    selector.select(nowNs - lastTakenNs < BUSY_NS ? BUSY_PAUSE_MS : IDLE_PAUSE_MS);
+                if (work == 0 && nowNs - lastTakenNs < BUSY_NS) {
+                    // Not on the socket: to be woken for each datagram costs more than the datagram.
+                    LockSupport.parkNanos(BUSY_PAUSE_NS);
+                } else if (work == 0) {
+                    selector.select(IDLE_PAUSE_MS);
                     selector.selectedKeys().clear();
                 }
             } catch (final IOException | RuntimeException e) {

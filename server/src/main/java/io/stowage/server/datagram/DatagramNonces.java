@@ -18,6 +18,9 @@ final class DatagramNonces {
 
     private final byte[] ownKey = new byte[SessionProof.LENGTH];
 
+    /** Another one after each start: the answer to a former server's challenge is out of date, and no sign of a wrong secret. */
+    private final long firstPeriod;
+
     /** Beginnings of the nonces that opened a session, in the last two periods. */
     private final LongHashSet[] used = {new LongHashSet(), new LongHashSet()};
 
@@ -25,14 +28,15 @@ final class DatagramNonces {
 
     DatagramNonces(final RandomGenerator random) {
         random.nextBytes(ownKey);
+        firstPeriod = random.nextLong() >>> 2;
     }
 
-    static long periodAt(final long nowNs) {
-        return nowNs / PERIOD_NS;
+    long periodAt(final long nowNs) {
+        return firstPeriod + nowNs / PERIOD_NS;
     }
 
     /** An answer counts in the period of its challenge, and in the next one. */
-    static boolean isRecent(final long period, final long nowNs) {
+    boolean isRecent(final long period, final long nowNs) {
         return period == periodAt(nowNs) || period == periodAt(nowNs) - 1;
     }
 

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sessions behind the door, a row each. Opens those that {@link Admission} lets in, lets sealed frames through to the server's loop, and seals its answers; everything else is answered in few words,
  * or dropped. Knows no socket. Belongs to the thread of the door.
+ *
+ * <p>The source of a datagram may be forged. So outside a session no answer is longer than what it answers, and none is itself answered.
  */
 final class DatagramSessions implements MessageHandler {
     /** Where datagrams leave. */
@@ -49,11 +51,16 @@ final class DatagramSessions implements MessageHandler {
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
     private final SessionEventFrame event;
+
+    /** Tells nothing of the cluster: whoever is refused may be a stranger. */
+    private final SessionEventFrame refused = new SessionEventFrame(0, 0, DatagramHost.STANDALONE, 0);
+
     private final Long2ObjectHashMap<DatagramSession> byId = new Long2ObjectHashMap<>();
     private final Map<SocketAddress, DatagramSession> byAddress = new HashMap<>();
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final byte[] out = new byte[DatagramSeal.MAX_LENGTH];
     private byte[] in = out;
+    private int inLength;
     private long nowNs;
 
     DatagramSessions(
@@ -86,6 +93,7 @@ final class DatagramSessions implements MessageHandler {
      */
     boolean onDatagram(final InetSocketAddress from, final byte[] datagram, final int length, final long timeNs) {
         in = datagram;
+        inLength = length;
         nowNs = timeNs;
         frame.wrap(datagram);
         return switch (Engine.templateId(frame, 0, length)) {
@@ -93,7 +101,9 @@ final class DatagramSessions implements MessageHandler {
                 strangers.allow(from.getAddress(), nowNs) && onConnect(from, length);
             case ChallengeResponseDecoder.TEMPLATE_ID ->
                 strangers.allow(from.getAddress(), nowNs) && onAnsweredChallenge(from, length);
-            default -> DatagramSeal.isOfSession(in, length) && onFrame(from, length);
+            // One without a frame is what a server sends back: two that answered it would never stop.
+            default ->
+                length > DatagramSeal.FRAME_OFFSET && DatagramSeal.isOfSession(in, length) && onFrame(from, length);
         };
     }
 
@@ -108,7 +118,7 @@ final class DatagramSessions implements MessageHandler {
             return true;
         }
         // There is no session yet: the period stands in its place, and comes back with the answer.
-        final long period = DatagramNonces.periodAt(nowNs);
+        final long period = nonces.periodAt(nowNs);
         final DirectBuffer challenge =
                 ProofFrame.challenge(claim.correlationId(), period, nonces.of(from, claim, period));
         send(from, challenge, challenge.capacity());
@@ -116,7 +126,7 @@ final class DatagramSessions implements MessageHandler {
     }
 
     private boolean onAnsweredChallenge(final InetSocketAddress from, final int length) {
-        if (!answer.wrap(frame, 0, length) || !DatagramNonces.isRecent(answer.sessionId(), nowNs)) {
+        if (!answer.wrap(frame, 0, length) || !nonces.isRecent(answer.sessionId(), nowNs)) {
             return false;
         }
         final ClientClaim claim = answer.claim();
@@ -199,8 +209,10 @@ final class DatagramSessions implements MessageHandler {
     }
 
     private void send(final InetSocketAddress to, final DirectBuffer reply, final int length) {
-        reply.getBytes(0, out, 0, length);
-        outlet.send(out, length, to);
+        if (length <= inLength) {
+            reply.getBytes(0, out, 0, length);
+            outlet.send(out, length, to);
+        }
     }
 
     private void tell(
@@ -208,8 +220,15 @@ final class DatagramSessions implements MessageHandler {
             final ClientClaim claim,
             final long sessionId,
             final @Nullable Refusal refusal) {
-        final DirectBuffer told = event.verdict(claim.correlationId(), sessionId, host.position(), refusal);
-        send(to, told, event.length());
+        if (refusal == null) {
+            send(to, event.verdict(claim.correlationId(), sessionId, host.position(), null), event.length());
+            return;
+        }
+        DirectBuffer told = refused.verdict(claim.correlationId(), 0, 0, refusal);
+        if (refused.length() > inLength) {
+            told = refused.verdict(claim.correlationId(), 0, 0, refusal.withoutWords());
+        }
+        send(to, told, refused.length());
     }
 
     /** Who is silent for as long as a session may be is forgotten; if it speaks again, it is told so. */

@@ -9,7 +9,8 @@ import io.stowage.codecs.ResultCode;
  * @param detail one line for people: what is wrong and what to do.
  */
 public record Refusal(ResultCode result, Reason reason, String detail) {
-    Refusal withoutWords() {
+    /** The same with no line for people, for where it must be short. */
+    public Refusal withoutWords() {
         return new Refusal(result, reason, "");
     }
 }

@@ -3,8 +3,12 @@ package io.stowage.server.datagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +73,59 @@ class DatagramSessionsTest {
         assertThat(door.hears(ELSEWHERE, request, TimeUnit.SECONDS.toNanos(1))).isTrue();
         assertThat(door.hears(HERE, DoorFixture.sealed(seal, door.frames.keepAlive(DoorFixture.CHUNK)), 1))
                 .isTrue();
+    }
+
+    @Test
+    void shouldNotAnswerWhatAnotherServerSendsBack() {
+        final byte[] keepAlive = DoorFixture.sealed(door.open(HERE, 0), door.frames.keepAlive(DoorFixture.CHUNK));
+        final DoorFixture other = new DoorFixture();
+        other.hears(HERE, keepAlive, 1);
+        final byte[] returned = other.sent.removeLast();
+        door.isServing = false;
+
+        assertThat(door.hears(ELSEWHERE, returned, 2)).isFalse();
+        assertThat(other.hears(ELSEWHERE, returned, 2)).isFalse();
+
+        assertThat(door.sent).isEmpty();
+        assertThat(other.sent).isEmpty();
+    }
+
+    @Test
+    void shouldRefuseInNoMoreBytesThanItWasAskedIn() {
+        // A request that is shorter than any refusal gets none.
+        door.hears(HERE, DoorFixture.bytes(door.frames.connect(99 << 16, 0, "")), 0);
+        assertThat(door.sent).isEmpty();
+
+        // A refusal has its words only where the proof leaves room for them.
+        door.frames.as(new UUID(3, 4), Role.CHUNK, DoorFixture.CHUNK);
+        final byte[] request = door.connectRequest();
+        door.hears(HERE, request, 0);
+        final byte[] proof = door.proof(request);
+        door.hears(HERE, proof, 0);
+        assertThat(door.sent.getLast()).hasSizeLessThanOrEqualTo(proof.length);
+        assertThat(door.event().result()).isEqualTo(ResultCode.WRONG_CLUSTER);
+        door.hears(HERE, Arrays.copyOf(proof, 256), 0);
+        assertThat(door.event().detail()).contains(DoorFixture.CLUSTER.toString());
+    }
+
+    @Test
+    void shouldTellAStrangerNothingOfTheCluster() {
+        door.isServing = false;
+        door.hears(HERE, door.connectRequest(), 0);
+
+        final SessionEventDecoder refusal = door.event();
+        assertThat(new UUID(refusal.clusterHigh(), refusal.clusterLow())).isEqualTo(new UUID(0, 0));
+    }
+
+    @Test
+    void shouldNotCallTheSecretWrongWhereTheChallengeWasAFormerServers() {
+        final byte[] request = door.connectRequest();
+        door.hears(HERE, request, 0);
+        final DoorFixture restarted = new DoorFixture();
+
+        assertThat(restarted.hears(HERE, door.proof(request), 1)).isFalse();
+
+        assertThat(restarted.sent).isEmpty();
     }
 
     @Test

@@ -14,9 +14,6 @@ public final class FuzzedDatagrams {
     private static final InetSocketAddress CHUNK = DoorFixture.address(1);
     private static final InetSocketAddress STRANGER = DoorFixture.address(2);
 
-    /** A request that names no response channel is so much shorter than an event. */
-    private static final int SHORT_OF = 4;
-
     private FuzzedDatagrams() {}
 
     /** Throws where the door does, or where it lets somebody in. */
@@ -33,7 +30,7 @@ public final class FuzzedDatagrams {
             for (final InetSocketAddress from : new InetSocketAddress[] {STRANGER, CHUNK}) {
                 door.sent.clear();
                 door.hears(from, datagram, at);
-                if (!door.sent.isEmpty() && door.sent.getLast().length > datagram.length + SHORT_OF) {
+                if (!door.sent.isEmpty() && door.sent.getLast().length > datagram.length) {
                     throw new AssertionError("an answer is longer than what was asked");
                 }
             }
