@@ -64,9 +64,9 @@ void ChunkProtocol::close() {
 int ChunkProtocol::step() {
     switch (state_) {
         case ChunkState::RegisterNode: return registerNode();
-        case ChunkState::AwaitNode: return retryIfLate(ChunkState::RegisterNode);
+        case ChunkState::AwaitNode: return isLate() ? registerNode() : 0;
         case ChunkState::RegisterChunk: return registerChunk();
-        case ChunkState::AwaitChunk: return retryIfLate(ChunkState::RegisterChunk);
+        case ChunkState::AwaitChunk: return isLate() ? registerChunk() : 0;
         case ChunkState::Alive: return keepAlive();
         case ChunkState::Disconnected:
         case ChunkState::Reopen:
@@ -119,18 +119,18 @@ int ChunkProtocol::send(std::size_t length, std::int64_t correlationId, ChunkSta
     if (!session_.send(length)) {
         return 0;
     }
+    firstAwaited_ = awaited_ == 0 ? correlationId : firstAwaited_;
     awaited_ = correlationId;
     deadlineNs_ = nowNs_ + context_.requestTimeout.count();
     state_ = next;
     return 1;
 }
 
-int ChunkProtocol::retryIfLate(ChunkState retryState) {
-    if (nowNs_ - deadlineNs_ < 0) {
-        return 0;
-    }
-    state_ = retryState;
-    return 1;
+bool ChunkProtocol::isLate() const { return nowNs_ - deadlineNs_ >= 0; }
+
+/// What was sent again is answered by the reply to any of its tries.
+bool ChunkProtocol::isAwaited(std::int64_t correlationId) const {
+    return awaited_ != 0 && correlationId >= firstAwaited_ && correlationId <= awaited_;
 }
 
 void ChunkProtocol::onOpen() {
@@ -165,7 +165,7 @@ void ChunkProtocol::onFrame(const Frame &frame) {
 
 void ChunkProtocol::onChunkReply(const Frame &frame) {
     auto reply = frame.as<codecs::RegisterChunkReply>();
-    if (reply.header().correlationId() != awaited_ || reply.header().result() != ResultCode::OK) {
+    if (!isAwaited(reply.header().correlationId()) || reply.header().result() != ResultCode::OK) {
         onReply(reply);
         return;
     }
@@ -184,7 +184,7 @@ void ChunkProtocol::onKeepAliveReply(const Frame &frame) {
         onReply(reply);
         return;
     }
-    if (reply.header().correlationId() == awaited_) {
+    if (isAwaited(reply.header().correlationId())) {
         awaited_ = 0;
     }
     // A late ack is an ack: the newest fence counts, whichever keepalive it answers.
@@ -203,7 +203,7 @@ void ChunkProtocol::onKeepAliveReply(const Frame &frame) {
 
 template <typename Reply>
 void ChunkProtocol::onReply(Reply reply) {
-    if (reply.header().correlationId() != awaited_) {
+    if (!isAwaited(reply.header().correlationId())) {
         return;
     }
     awaited_ = 0;

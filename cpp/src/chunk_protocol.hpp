@@ -33,7 +33,8 @@ private:
     int registerChunk();
     int keepAlive();
     int send(std::size_t length, std::int64_t correlationId, ChunkState next);
-    int retryIfLate(ChunkState retryState);
+    [[nodiscard]] bool isLate() const;
+    [[nodiscard]] bool isAwaited(std::int64_t correlationId) const;
 
     template <typename Reply>
     void onReply(Reply reply);
@@ -52,6 +53,7 @@ private:
     std::int64_t newestFence_ = -1;
     std::uint32_t fenceEpoch_ = 0;
     std::int64_t nowNs_ = 0;
+    std::int64_t firstAwaited_ = 0;
     std::int64_t awaited_ = 0;
     std::int64_t deadlineNs_ = 0;
     std::int64_t dueNs_ = 0;

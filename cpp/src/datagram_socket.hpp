@@ -13,6 +13,9 @@ namespace stowage {
 struct SocketAddress {
     sockaddr_storage bytes{};
     socklen_t length = 0;
+
+    /// Whether what is sent here is answered from there.
+    [[nodiscard]] bool answersFrom(const SocketAddress &source) const;
 };
 
 /// Splits "host:5708" or "[fd00::1]:5708". Throws std::invalid_argument where it is neither.
@@ -29,7 +32,7 @@ struct Endpoint {
     std::string port;
 };
 
-/// A non-blocking UDP socket that speaks with one address.
+/// A non-blocking UDP socket that asks several addresses, and then speaks with one.
 class DatagramSocket {
 public:
     enum class Result {
@@ -44,11 +47,16 @@ public:
     DatagramSocket(const DatagramSocket &) = delete;
     DatagramSocket &operator=(const DatagramSocket &) = delete;
 
-    /// Opens another socket in place of the one that there is.
+    /// Opens another socket in place of the one that there is, of a family that reaches these addresses.
+    Result open(const std::vector<SocketAddress> &addresses);
+
+    Result sendTo(const SocketAddress &address, const char *datagram, std::size_t length);
+
+    /// From now on it speaks with this address alone.
     Result connect(const SocketAddress &address);
 
     Result send(const char *datagram, std::size_t length);
-    Result receive(char *datagram, std::size_t capacity, std::size_t &length);
+    Result receive(char *datagram, std::size_t capacity, std::size_t &length, SocketAddress *source = nullptr);
     void close();
 
     [[nodiscard]] int descriptor() const { return descriptor_; }
@@ -58,6 +66,7 @@ private:
     Result fail();
 
     int descriptor_ = -1;
+    bool isIpv6_ = false;
     int error_ = 0;
 };
 

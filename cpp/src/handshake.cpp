@@ -13,6 +13,9 @@ namespace {
 /// Major << 16 | minor << 8 | patch. Ends of one major version understand each other.
 constexpr std::uint32_t kProtocolVersion = 1 << 8;
 
+/// A proof is padded to so many bytes, which leaves the server room for the words of a refusal.
+constexpr std::size_t kProofLength = 256;
+
 }  // namespace
 
 Handshake::Handshake(const std::vector<std::uint8_t> &secret, Identity &identity) : secret_(secret), identity_(identity) {
@@ -23,10 +26,11 @@ Handshake::Handshake(const std::vector<std::uint8_t> &secret, Identity &identity
 std::size_t Handshake::encodeConnectRequest(char *buffer, std::size_t capacity) {
     codecs::ConnectRequest request;
     request.wrapAndApplyHeader(buffer, 0, capacity).protocolVersion(kProtocolVersion).responseStreamId(0);
-    correlationId_ = identity_.writeTo(request.header());
-    // So that the request is no shorter than any answer: nobody can have a server flood others.
+    const std::int64_t nextId = identity_.writeTo(request.header());
+    askingId_ = askingId_ == 0 ? nextId : askingId_;
+    request.header().correlationId(askingId_);
+    // A server sends no more than it received. With this text a request is as long as a refusal without words.
     request.putResponseChannel("datagram", 8);
-    isChallenged_ = false;
     return codecs::MessageHeader::encodedLength() + request.encodedLength();
 }
 
@@ -35,12 +39,13 @@ std::size_t Handshake::encodeChallengeResponse(char *buffer, std::size_t capacit
     if (!secret_.empty()) {
         proof = sessionProof(secret_.data(), secret_.size(), nonce_, sessionId_, codecs::Role::CHUNK, identity_.sender);
     }
+    std::memset(buffer, 0, kProofLength);
     codecs::ChallengeResponse response;
     response.wrapAndApplyHeader(buffer, 0, capacity).sessionId(sessionId_);
     identity_.writeTo(response.header());
-    response.header().correlationId(correlationId_);
+    response.header().correlationId(provingId_);
     std::memcpy(response.proof(), proof.data(), proof.size());
-    return codecs::MessageHeader::encodedLength() + response.encodedLength();
+    return kProofLength;
 }
 
 Handshake::Heard Handshake::onFrame(const Frame &frame) {
@@ -51,18 +56,20 @@ Handshake::Heard Handshake::onFrame(const Frame &frame) {
         return Heard::Nothing;
     }
     const auto challenge = frame.as<codecs::Challenge>();
-    if (challenge.correlationId() != correlationId_) {
+    if (askingId_ == 0 || challenge.correlationId() != askingId_) {
         return Heard::Nothing;
     }
     sessionId_ = challenge.sessionId();
     std::memcpy(nonce_.data(), challenge.nonce(), nonce_.size());
-    isChallenged_ = true;
+    provingId_ = askingId_;
+    askingId_ = 0;
     return Heard::Challenge;
 }
 
 Handshake::Heard Handshake::onVerdict(const Frame &frame) {
     auto event = frame.as<codecs::SessionEvent>();
-    if (event.correlationId() != correlationId_) {
+    const std::int64_t id = event.correlationId();
+    if (id == 0 || (id != askingId_ && id != provingId_)) {
         return Heard::Nothing;
     }
     if (event.result() != ResultCode::OK) {
@@ -74,7 +81,7 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
                     "the server speaks another major version of the protocol; use builds of the same one"};
         return Heard::Refused;
     }
-    if (!isChallenged_) {
+    if (id != provingId_) {
         return Heard::Nothing;
     }
     if (identity_.clusterHigh == 0 && identity_.clusterLow == 0) {

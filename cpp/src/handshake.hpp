@@ -9,6 +9,10 @@
 namespace stowage {
 
 /// The words by which a session is opened: request, challenge, proof, and the server's verdict.
+///
+/// No timer ever throws an answer away. Only the request is repeated, under one id, so a challenge counts whichever repeat it
+/// answers. After a proof the requests go on under a new id, and the verdict is awaited until one of them is challenged: the
+/// server answers in order, so the proof or its verdict was lost then, and the new challenge is proved.
 class Handshake {
 public:
     /// What a frame turned out to be.
@@ -21,7 +25,13 @@ public:
 
     Handshake(const std::vector<std::uint8_t> &secret, Identity &identity);
 
-    /// Encodes the request for a session; only what answers the newest one counts. Returns the frame's length.
+    /// Begins anew: nothing counts that answers what was said before.
+    void begin() { askingId_ = provingId_ = 0; }
+
+    /// Whether a challenge was heard since then.
+    [[nodiscard]] bool isChallenged() const { return provingId_ != 0; }
+
+    /// Encodes the request for a session. Returns the frame's length.
     std::size_t encodeConnectRequest(char *buffer, std::size_t capacity);
 
     /// Encodes the proof for the challenge heard last. Returns the frame's length.
@@ -40,10 +50,10 @@ private:
 
     const std::vector<std::uint8_t> &secret_;
     Identity &identity_;
-    std::int64_t correlationId_ = 0;
+    std::int64_t askingId_ = 0;   ///< Of the requests that await a challenge; 0: none.
+    std::int64_t provingId_ = 0;  ///< Of the proof that awaits its verdict; 0: none.
     std::int64_t sessionId_ = 0;
     Nonce nonce_{};
-    bool isChallenged_ = false;
     Refusal refusal_{};
 };
 

@@ -10,9 +10,11 @@ namespace {
 constexpr std::int64_t kMillisecond = 1'000'000;
 constexpr std::int64_t kFirstPauseNs = 200 * kMillisecond;
 constexpr std::int64_t kLongestPauseNs = 2'000 * kMillisecond;
+constexpr std::int64_t kRepeatNs = 1'000 * kMillisecond;
 constexpr std::int64_t kSilenceNs = 5'000 * kMillisecond;
 constexpr int kLostAfterSent = 3;
 constexpr int kReceiveLimit = 16;
+constexpr int kHandshakeReceiveLimit = 64;
 
 bool isFinal(ResultCode::Value result) {
     return result == ResultCode::WRONG_CLUSTER || result == ResultCode::FENCED || result == ResultCode::NOT_AUTHORISED;
@@ -44,23 +46,27 @@ bool Session::send(std::size_t length) {
     if (state_ != State::Open) {
         return false;
     }
-    const std::size_t datagramLength = DatagramSeal::kFrameOffset + length;
-    seal_->seal(out_, datagramLength);
-    const DatagramSocket::Result result = socket_.send(out_, datagramLength);
+    sentLength_ = DatagramSeal::kFrameOffset + length;
+    return transmit();
+}
+
+/// Sends the last frame under the next sequence number.
+bool Session::transmit() {
+    seal_->seal(out_, sentLength_);
+    const DatagramSocket::Result result = socket_.send(out_, sentLength_);
     onFailure(result);
     if (result == DatagramSocket::Result::Again || result == DatagramSocket::Result::Failed) {
         return false;
     }
     unanswered_++;
+    lastSentNs_ = nowNs_;
     return true;
 }
 
 void Session::reopen() {
     if (state_ == State::Open) {
         endSession();
-        socket_.close();
-        state_ = State::BackingOff;
-        notBeforeNs_ = nowNs_;
+        connect();
     }
 }
 
@@ -73,93 +79,97 @@ void Session::close() {
 }
 
 int Session::connect() {
-    // Thousands of chunks that look for the leader together do not all ask the same member first.
-    std::uniform_int_distribution<std::ptrdiff_t> any(0, static_cast<std::ptrdiff_t>(endpoints_.size()) - 1);
-    std::rotate(endpoints_.begin(), endpoints_.begin() + any(random_), endpoints_.end());
-    std::string why;
-    addresses_.clear();
-    for (const Endpoint &endpoint : endpoints_) {
-        endpoint.resolve(addresses_, why);
-    }
-    tries_ = 0;
     if (addresses_.empty()) {
-        fail(why);
-    } else if (!openSocket()) {
-        fail("no datagram can be sent to " + context_.server + " (" + socket_.failure() + "); check the network");
-    } else {
-        deadlineNs_ = nowNs_ + context_.connectTimeout.count();
-        pauseNs_ = kFirstPauseNs;
-        state_ = State::Connecting;
-        sendConnectRequest();
+        unknownHost_.clear();
+        for (const Endpoint &endpoint : endpoints_) {
+            endpoint.resolve(addresses_, unknownHost_);
+        }
+    }
+    handshake_.begin();
+    isFollowerHeard_ = false;
+    pauseNs_ = kFirstPauseNs;
+    stepSinceNs_ = nowNs_;
+    state_ = State::Connecting;
+    if (addresses_.empty()) {
+        fail(unknownHost_);
+    } else if (socket_.open(addresses_) != DatagramSocket::Result::Done || !sendConnectRequest()) {
+        failToSend();
     }
     return 1;
 }
 
-/// For the next address that a datagram can be sent to: a name may lead to some where nobody listens.
-bool Session::openSocket() {
-    for (std::size_t i = 0; i < addresses_.size(); i++) {
-        if (socket_.connect(addresses_[tries_++ % addresses_.size()]) == DatagramSocket::Result::Done) {
-            return true;
-        }
+/// To all addresses, less and less often; false where it can be sent to none.
+bool Session::sendConnectRequest() {
+    const std::size_t length = handshake_.encodeConnectRequest(out_, sizeof out_);
+    bool isSent = false;
+    for (const SocketAddress &address : addresses_) {
+        isSent |= socket_.sendTo(address, out_, length) != DatagramSocket::Result::Failed;
     }
-    return false;
-}
-
-void Session::sendConnectRequest() {
-    socket_.send(out_, handshake_.encodeConnectRequest(out_, sizeof out_));
     repeatNs_ = nowNs_ + pauseNs_;
-}
-
-/// At once, where not all were asked in this round; else pollHandshake() begins another one after a pause.
-void Session::askNextOfRound() {
-    if (tries_ % addresses_.size() != 0) {
-        openSocket();
-        sendConnectRequest();
-    }
+    pauseNs_ = std::min(pauseNs_ * 2, kLongestPauseNs);
+    return isSent;
 }
 
 int Session::pollHandshake() {
     int count = 0;
     std::size_t length = 0;
-    DatagramSocket::Result result = DatagramSocket::Result::Done;
-    while (state_ == State::Connecting && count < kReceiveLimit &&
-           (result = socket_.receive(in_, sizeof in_, length)) == DatagramSocket::Result::Done) {
-        onHandshakeFrame(Frame(in_, length));
+    SocketAddress source;
+    const auto isAsked = [&](const SocketAddress &address) { return address.answersFrom(source); };
+    while (state_ == State::Connecting && count < kHandshakeReceiveLimit &&
+           socket_.receive(in_, sizeof in_, length, &source) == DatagramSocket::Result::Done) {
+        if (std::any_of(addresses_.begin(), addresses_.end(), isAsked)) {
+            onHandshakeFrame(Frame(in_, length), source);
+        }
         count++;
     }
     if (state_ != State::Connecting) {
         return count;
     }
-    if (result == DatagramSocket::Result::Unreachable) {
-        askNextOfRound();
-    }
-    if (nowNs_ - deadlineNs_ >= 0) {
-        fail("nobody serves chunks at " + context_.server +
-             "; check that the server runs, of a cluster most members, and its server.datagram-port");
+    if (nowNs_ - stepSinceNs_ >= context_.connectTimeout.count()) {
+        fail("no session on " + context_.server + ": " + suspectedCause() +
+             (unknownHost_.empty() ? "" : " (" + unknownHost_ + ")"));
         return count + 1;
     }
     if (nowNs_ - repeatNs_ >= 0) {
-        // What was not answered is said anew, from the beginning and less and less often.
-        pauseNs_ = std::min(pauseNs_ * 2, kLongestPauseNs);
-        if (addresses_.size() > 1) {
-            openSocket();
-        }
         sendConnectRequest();
         return count + 1;
     }
     return count;
 }
 
-void Session::onHandshakeFrame(const Frame &frame) {
+std::string Session::suspectedCause() const {
+    if (handshake_.isChallenged()) {
+        return "the server sent its challenge, but no verdict on the proof; check its load, and whether the network "
+               "loses datagrams";
+    }
+    return isFollowerHeard_
+               ? "a member answered, but none that leads; check that a majority of the members runs, and that all are named"
+               : "nobody answered the request; check that the server runs, its server.datagram-port, and that UDP passes";
+}
+
+void Session::onHandshakeFrame(const Frame &frame, const SocketAddress &source) {
+    const bool wasChallenged = handshake_.isChallenged();
     switch (handshake_.onFrame(frame)) {
         case Handshake::Heard::Nothing: break;
         case Handshake::Heard::Challenge:
-            socket_.send(out_, handshake_.encodeChallengeResponse(out_, sizeof out_));
+            socket_.sendTo(source, out_, handshake_.encodeChallengeResponse(out_, sizeof out_));
+            repeatNs_ = nowNs_ + pauseNs_;
+            if (!wasChallenged) {
+                // The verdict has the whole time again.
+                challengedAfterNs_ = nowNs_ - stepSinceNs_;
+                stepSinceNs_ = nowNs_;
+            }
             break;
         case Handshake::Heard::Open:
+            if (socket_.connect(source) != DatagramSocket::Result::Done) {
+                failToSend();
+                break;
+            }
             seal_ = handshake_.seal();
             unanswered_ = 0;
-            lastHeardNs_ = nowNs_;
+            lastHeardNs_ = lastLateNs_ = nowNs_;
+            // A server that is far away is not silent.
+            silenceNs_ = std::max(kSilenceNs, 2 * std::min(challengedAfterNs_, nowNs_ - stepSinceNs_));
             loss_.clear();
             delayNs_ = context_.reconnectDelay.count();
             state_ = State::Open;
@@ -170,7 +180,7 @@ void Session::onHandshakeFrame(const Frame &frame) {
                 close();
                 listener_.onRefusedForGood(handshake_.refusal());
             } else if (handshake_.refusal().result == ResultCode::NOT_LEADER) {
-                askNextOfRound();
+                isFollowerHeard_ = true;
             } else {
                 fail(handshake_.refusal().text);
             }
@@ -191,8 +201,12 @@ int Session::pollSession() {
         onDatagram(length);
         count++;
     }
-    if (loss_.empty() && unanswered_ >= kLostAfterSent && nowNs_ - lastHeardNs_ > kSilenceNs) {
-        loss_ = "the server does not answer any more; check that it runs";
+    if (state_ == State::Open && loss_.empty() && unanswered_ > 0 && nowNs_ - lastSentNs_ >= kRepeatNs) {
+        if (unanswered_ < kLostAfterSent) {
+            transmit();
+        } else if (nowNs_ - lastHeardNs_ >= silenceNs_) {
+            loss_ = "the server does not answer any more; check that it runs";
+        }
     }
     if (state_ == State::Open && !loss_.empty()) {
         backOff();
@@ -208,6 +222,12 @@ void Session::onDatagram(std::size_t length) {
     }
     if (seal_->opens(in_, length)) {
         lastHeardNs_ = nowNs_;
+        // A server whose answers have needed no repeat for a while is no longer given the patience of a slow handshake.
+        if (unanswered_ > 1) {
+            lastLateNs_ = nowNs_;
+        } else if (nowNs_ - lastLateNs_ > silenceNs_) {
+            silenceNs_ = kSilenceNs;
+        }
         unanswered_ = 0;
         const Frame frame(in_ + DatagramSeal::kFrameOffset, length - DatagramSeal::kFrameOffset);
         if (frame.templateId() == codecs::SessionEvent::sbeTemplateId()) {
@@ -245,6 +265,10 @@ void Session::endSession() {
     send(codecs::MessageHeader::encodedLength() + close.encodedLength());
 }
 
+void Session::failToSend() {
+    fail("no datagram can be sent to " + context_.server + " (" + socket_.failure() + "); check the network");
+}
+
 void Session::fail(const std::string &text) {
     backOff();
     listener_.onConnectFailed(text);
@@ -253,6 +277,8 @@ void Session::fail(const std::string &text) {
 /// Each pause is shortened by up to a half at random, so that clients that lost their server together do not all come back at once.
 void Session::backOff() {
     socket_.close();
+    // The server may have moved.
+    addresses_.clear();
     state_ = State::BackingOff;
     notBeforeNs_ = nowNs_ + delayNs_ - std::uniform_int_distribution<std::int64_t>(0, delayNs_ / 2)(random_);
     delayNs_ = std::min<std::int64_t>(delayNs_ * 2, context_.maxReconnectDelay.count());

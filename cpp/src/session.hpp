@@ -14,6 +14,10 @@ namespace stowage {
 ///
 ///     BackingOff --delay over--> Connecting --> Open --lost--> BackingOff
 ///                                    +--failed--> BackingOff    refused for good, closed --> Closed
+///
+/// All members are asked at once. In a session the server answers every frame, and a chunk may say each twice. So a frame
+/// without an answer is sent again after a second, and once more: a lost datagram does not end the session, and a server that
+/// stands still is noticed in five seconds.
 class Session {
 public:
     /// Told of the life of sessions; calls come from poll().
@@ -54,10 +58,11 @@ private:
     int connect();
     int pollHandshake();
     int pollSession();
-    bool openSocket();
-    void sendConnectRequest();
-    void askNextOfRound();
-    void onHandshakeFrame(const Frame &frame);
+    bool transmit();
+    bool sendConnectRequest();
+    void onHandshakeFrame(const Frame &frame, const SocketAddress &source);
+    [[nodiscard]] std::string suspectedCause() const;
+    void failToSend();
     void onDatagram(std::size_t length);
     void onSessionEvent(const Frame &frame);
     void onFailure(DatagramSocket::Result result);
@@ -79,13 +84,19 @@ private:
     std::int64_t delayNs_;
 
     std::vector<SocketAddress> addresses_;
-    std::size_t tries_ = 0;
-    std::int64_t deadlineNs_ = 0;
+    std::string unknownHost_;
+    bool isFollowerHeard_ = false;
+    std::int64_t stepSinceNs_ = 0;
+    std::int64_t challengedAfterNs_ = 0;
     std::int64_t repeatNs_ = 0;
     std::int64_t pauseNs_ = 0;
 
     int unanswered_ = 0;
+    std::size_t sentLength_ = 0;
+    std::int64_t lastSentNs_ = 0;
     std::int64_t lastHeardNs_ = 0;
+    std::int64_t lastLateNs_ = 0;
+    std::int64_t silenceNs_ = 0;
     std::string loss_;
     char out_[DatagramSeal::kMaxLength] = {};
     char in_[DatagramSeal::kMaxLength] = {};

@@ -3,8 +3,10 @@
 #include "check.hpp"
 #include "fake_server.hpp"
 
+#include <stowage_codecs/Datagram.h>
 #include <stowage_codecs/RegisterChunk.h>
 #include <stowage_codecs/RegisterNode.h>
+#include <stowage_codecs/SessionEvent.h>
 
 #include <algorithm>
 #include <chrono>
@@ -42,10 +44,13 @@ struct Pair {
             client.emplace(context);
         }
         for (const auto end = now + time; now < end; now += 10ms) {
-            client->poll(now);
-            server.serve();
+            if (now >= nextPoll) {
+                client->poll(now);
+                nextPoll = now + pollInterval;
+            }
+            server.serve(now);
             if (other) {
-                other->serve();
+                other->serve(now);
             }
         }
     }
@@ -59,6 +64,8 @@ struct Pair {
     ChunkClient::Context context;
     std::optional<ChunkClient> client;
     std::chrono::steady_clock::time_point now{1h};
+    std::chrono::steady_clock::time_point nextPoll;
+    std::chrono::milliseconds pollInterval{0};
     std::vector<stowage::Ack> acks;
     std::vector<stowage::Refusal> stops;
     std::vector<stowage::Refusal> refusals;
@@ -142,7 +149,7 @@ TEST(ChunkClient, TriesAgainForAsLongAsNobodyAnswers) {
     EXPECT_TRUE(pair.client->state() == ChunkState::Alive);
 }
 
-TEST(ChunkClient, AsksMembersThatDoNotLeadOneAfterTheOtherAtOnce) {
+TEST(ChunkClient, AsksAllMembersAtOnce) {
     // A pause after each of so many would take minutes.
     constexpr int kFollowers = 50;
     Pair pair;
@@ -193,6 +200,83 @@ TEST(ChunkClient, FindsTheNextLeaderHoweverTheLastOneWent) {
     survives([](auto &leader) { leader->isLeading = false; }, "session lost: the server does not know this session");
     survives([](auto &leader) { leader->isMute = true; }, "session lost: the server does not answer any more");
     survives([](auto &leader) { leader.reset(); }, "session lost: the member that led has ended");
+}
+
+TEST(ChunkClient, TakesAnswersHoweverLateTheyCome) {
+    for (const auto delay : {600ms, 1'800ms, 7'000ms}) {
+        Pair pair;
+        pair.context.server += "," + pair.other->endpoint();
+        pair.server.delay = delay;
+        // Two handshakes, two registrations and a keepalive.
+        pair.run(7 * delay + 200ms);
+        EXPECT_TRUE(!pair.acks.empty());
+        pair.run(30s);
+        EXPECT_TRUE(pair.troubles.empty());
+    }
+}
+
+TEST(ChunkClient, TakesAStepWithEachPollOfAThreadThatIsLate) {
+    Pair pair;
+    pair.pollInterval = 3s;
+    pair.run(7 * 3s + 100ms);
+    EXPECT_EQ(pair.acks.size(), 1U);
+    pair.run(30s);
+    EXPECT_TRUE(pair.troubles.empty());
+}
+
+TEST(ChunkClient, BearsTheLossOfAVerdictAndOfTwoAcksInARow) {
+    Pair pair;
+    int toLose = 1;
+    std::uint16_t lost = stowage::codecs::SessionEvent::sbeTemplateId();
+    pair.server.loses = [&](std::uint16_t templateId) { return templateId == lost && toLose-- > 0; };
+    pair.run(1s);
+    EXPECT_EQ(pair.acks.size(), 1U);
+
+    toLose = 2;
+    lost = stowage::codecs::Datagram::sbeTemplateId();
+    pair.run(4s);
+    EXPECT_TRUE(pair.acks.size() > 1);
+    EXPECT_TRUE(pair.troubles.empty());
+}
+
+TEST(ChunkClient, NoticesALeaderThatStandsStillInFiveSeconds) {
+    Pair pair;
+    pair.context.server += "," + pair.other->endpoint();
+    // However slow it was once.
+    pair.server.delay = 4s;
+    pair.run(28s);
+    pair.server.delay = 0s;
+    pair.run(20s);
+    pair.acks.clear();
+    while (pair.acks.empty() && pair.troubles.empty()) {
+        pair.run(10ms);
+    }
+    pair.server.isMute = true;
+    pair.run(4'900ms);
+    EXPECT_TRUE(pair.troubles.empty());
+    pair.run(200ms);
+    EXPECT_EQ(pair.troubles.size(), 1U);
+}
+
+TEST(ChunkClient, NamesTheStepThatFailed) {
+    const auto says = [](auto fault, const std::string &words) {
+        Pair pair;
+        fault(pair.server);
+        pair.run(11s);
+        EXPECT_TRUE(pair.troubles.size() == 1 && pair.troubles[0].find(words) != std::string::npos);
+    };
+    says([](FakeServer &server) { server.isMute = true; }, "nobody answered the request");
+    says([](FakeServer &server) { server.isLeading = false; }, "a member answered, but none that leads");
+    says([](FakeServer &server) { server.loses = [](auto id) { return id == stowage::codecs::SessionEvent::sbeTemplateId(); }; },
+         "the server sent its challenge, but no verdict");
+}
+
+TEST(ChunkClient, ReachesAnIpv4ServerAmongIpv6Addresses) {
+    Pair pair;
+    const std::string other = pair.other->endpoint();
+    pair.context.server = "[::ffff:127.0.0.1]" + other.substr(other.find(':')) + "," + pair.server.endpoint();
+    pair.run(1s);
+    EXPECT_EQ(pair.acks.size(), 1U);
 }
 
 TEST(ChunkClient, StopsWithAWrongSecret) {

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include <cstring>
+#include <utility>
 
 using namespace stowage::codecs;
 
@@ -30,6 +31,13 @@ template <typename Message>
 Message decode(char *frame, std::size_t length) {
     const MessageHeader header(frame, length);
     return Message(frame, kHeader, length, header.blockLength(), header.version());
+}
+
+/// Each request has its own, as at a real server.
+stowage::Nonce nonceOf(std::int64_t correlationId) {
+    stowage::Nonce nonce{};
+    std::memcpy(nonce.data(), &correlationId, sizeof correlationId);
+    return nonce;
 }
 
 }  // namespace
@@ -48,17 +56,23 @@ FakeServer::FakeServer() : descriptor_(socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOC
 
 FakeServer::~FakeServer() { close(descriptor_); }
 
-void FakeServer::serve() {
+void FakeServer::serve(std::chrono::steady_clock::time_point now) {
+    now_ = now;
     while (true) {
         socklen_t length = sizeof from_;
         const ssize_t count =
             recvfrom(descriptor_, in_, sizeof in_, 0, reinterpret_cast<sockaddr *>(&from_), &length);
         if (count < 0) {
-            return;
+            break;
         }
         if (!isMute) {
             onDatagram(static_cast<std::size_t>(count));
         }
+    }
+    for (; !answers_.empty() && answers_.front().due <= now; answers_.pop_front()) {
+        const Answer &next = answers_.front();
+        sendto(descriptor_, next.bytes.data(), next.bytes.size(), 0, reinterpret_cast<const sockaddr *>(&next.to),
+               sizeof next.to);
     }
 }
 
@@ -73,7 +87,8 @@ void FakeServer::onDatagram(std::size_t length) {
         }
         Challenge challenge;
         challenge.wrapAndApplyHeader(out_, 0, sizeof out_).correlationId(correlationId).sessionId(1);
-        std::memcpy(challenge.nonce(), nonce_.data(), nonce_.size());
+        const stowage::Nonce nonce = nonceOf(correlationId);
+        std::memcpy(challenge.nonce(), nonce.data(), nonce.size());
         sendOpen(kHeader + challenge.encodedLength());
     } else if (templateId == ChallengeResponse::sbeTemplateId()) {
         onAnsweredChallenge(length);
@@ -91,11 +106,17 @@ void FakeServer::onDatagram(std::size_t length) {
 void FakeServer::onAnsweredChallenge(std::size_t length) {
     auto response = decode<ChallengeResponse>(in_, length);
     const std::uint32_t sender = response.header().sender();
-    const auto proof = stowage::sessionProof(secret.data(), secret.size(), nonce_, 1, Role::CHUNK, sender);
+    if (!proved_.insert(response.header().correlationId()).second) {
+        return;
+    }
+    const stowage::Nonce nonce = nonceOf(response.header().correlationId());
+    const auto proof = stowage::sessionProof(secret.data(), secret.size(), nonce, 1, Role::CHUNK, sender);
     const bool isProved = std::memcmp(proof.data(), response.proof(), proof.size()) == 0;
     const std::int64_t id = ++lastSession_;
     if (isProved) {
-        const auto key = stowage::sessionProof(secret.data(), secret.size(), nonce_, id, kKey, sender);
+        const auto key = stowage::sessionProof(secret.data(), secret.size(), nonce, id, kKey, sender);
+        // An address has one session, the newest.
+        sessions_.erase(std::exchange(sessionByPort_[from_.sin_port], id));
         sessions_.emplace(id, Session{sender, stowage::HmacSha256(key.data(), key.size()), 0});
     }
     sendEvent(response.header().correlationId(), id, isProved ? ResultCode::OK : ResultCode::NOT_AUTHORISED,
@@ -173,7 +194,10 @@ void FakeServer::onKeepAlive(std::size_t length) {
 }
 
 void FakeServer::send(const char *bytes, std::size_t length) {
-    sendto(descriptor_, bytes, length, 0, reinterpret_cast<const sockaddr *>(&from_), sizeof from_);
+    std::string datagram(bytes, length);
+    if (!loses || !loses(MessageHeader(datagram.data(), length).templateId())) {
+        answers_.push_back({now_ + delay, from_, std::move(datagram)});
+    }
 }
 
 void FakeServer::sendOpen(std::size_t length) {

@@ -7,9 +7,12 @@
 
 #include <netinet/in.h>
 
+#include <chrono>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,8 +28,8 @@ public:
 
     [[nodiscard]] std::string endpoint() const { return "127.0.0.1:" + std::to_string(port_); }
 
-    /// Answers what has arrived.
-    void serve();
+    /// Answers what has arrived, and sends the answers whose time has come.
+    void serve(std::chrono::steady_clock::time_point now);
 
     /// Forgets all sessions.
     void restart() { sessions_.clear(); }
@@ -34,6 +37,10 @@ public:
     /// Changes each frame before it is sealed and sent; not set: none is changed.
     std::function<void(char *frame, std::size_t &length)> damage;
 
+    /// Whether an answer, named by its template, is lost on the way; not set: none is.
+    std::function<bool(std::uint16_t templateId)> loses;
+
+    std::chrono::milliseconds delay{0};  ///< Of each answer.
     std::vector<std::uint8_t> secret{1, 2, 3};
     bool isMute = false;
     bool isLeading = true;
@@ -53,6 +60,12 @@ private:
         std::int64_t sent;
     };
 
+    struct Answer {
+        std::chrono::steady_clock::time_point due;
+        sockaddr_in to;
+        std::string bytes;
+    };
+
     void onDatagram(std::size_t length);
     void onAnsweredChallenge(std::size_t length);
     void onFrame(std::int64_t sessionId, Session &session, std::size_t length);
@@ -66,7 +79,10 @@ private:
     int descriptor_;
     std::uint16_t port_ = 0;
     sockaddr_in from_{};
-    stowage::Nonce nonce_{9, 8, 7};
+    std::chrono::steady_clock::time_point now_;
+    std::deque<Answer> answers_;
+    std::map<std::uint16_t, std::int64_t> sessionByPort_;
+    std::set<std::int64_t> proved_;
     std::int64_t lastSession_ = 100;
     std::map<std::int64_t, Session> sessions_;
     char in_[stowage::DatagramSeal::kMaxLength] = {};

@@ -107,7 +107,7 @@ enum class ChunkState {
 
 /// The client of a storage daemon: registers its node and itself at a server or cluster, keeps alive with measured space, and
 /// reconnects. Drive it by calling poll() some times a second. It has no thread and waits for nothing but the look-up of a host
-/// name at each connect; name an address where that must not be. Not thread-safe.
+/// name, at its start and after each failure; name an address where that must not be. Not thread-safe.
 class ChunkClient {
 public:
     using Nanoseconds = std::chrono::nanoseconds;
@@ -126,7 +126,7 @@ public:
         Nanoseconds keepAliveInterval = std::chrono::seconds(2);
         Nanoseconds requestTimeout = std::chrono::seconds(5);        ///< After it, what was not answered is sent again.
         Nanoseconds retryDelay = std::chrono::seconds(1);            ///< Before a refused registration is tried again.
-        Nanoseconds connectTimeout = std::chrono::seconds(10);       ///< After it, onTrouble hears that nobody answers.
+        Nanoseconds connectTimeout = std::chrono::seconds(10);       ///< For each step; then onTrouble hears which failed.
         Nanoseconds reconnectDelay = std::chrono::milliseconds(50);  ///< Before the next session; doubles each time.
         Nanoseconds maxReconnectDelay = std::chrono::seconds(5);
 
