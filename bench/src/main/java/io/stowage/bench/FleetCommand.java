@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description =
-                "Connects real chunk clients, which speak in datagrams, to a server at its defaults: what they cost it while they are quiet,"
+                "Connects real chunk clients, which speak in datagrams, by name and with secrets to a server at its defaults: how soon all are healthy, what they cost it while they are quiet,"
                         + " and how soon all are served again after kill -9.")
 final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private static final int QUICK_CHUNKS = 100;
@@ -48,6 +48,13 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private int seconds;
 
     @Option(
+            names = "--late-ms",
+            defaultValue = "0",
+            description =
+                    "The daemons' thread comes so much too late each time, as in a busy program (default: ${DEFAULT-VALUE}).")
+    private int lateMs;
+
+    @Option(
             names = "--directory",
             description = "Folder for the server's data, which is deleted in the end (default: a temporary one).")
     private @Nullable Path directory;
@@ -56,8 +63,8 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     FleetReport measure(final PrintStream progress) {
         return FleetBenchmark.run(
                 quick
-                        ? new FleetOptions(QUICK_CHUNKS, QUICK_MANAGERS, isCluster, QUICK_SECONDS, directory)
-                        : new FleetOptions(chunks, managers, isCluster, seconds, directory),
+                        ? new FleetOptions(QUICK_CHUNKS, QUICK_MANAGERS, isCluster, QUICK_SECONDS, lateMs, directory)
+                        : new FleetOptions(chunks, managers, isCluster, seconds, lateMs, directory),
                 progress);
     }
 }

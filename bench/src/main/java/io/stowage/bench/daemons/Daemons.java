@@ -8,6 +8,7 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -26,19 +27,28 @@ final class Daemons implements AutoCloseable {
 
     private final List<ChunkClient> clients = new ArrayList<>();
     private final BitSet acked = new BitSet();
+    private final long lateNs;
+    private long nextRoundNs = System.nanoTime();
+    private long polls;
     private long acks;
     private long lost;
+    private String lastError = "";
 
-    Daemons(final int count, final String channel) {
+    Daemons(final int count, final String channel, final Path secrets, final int lateMs) {
+        lateNs = TimeUnit.MILLISECONDS.toNanos(lateMs);
         for (int i = 0; i < count; i++) {
-            clients.add(client(i, channel));
+            clients.add(client(i, channel, secrets));
         }
     }
 
-    private ChunkClient client(final int number, final String channel) {
+    private ChunkClient client(final int number, final String channel, final Path secrets) {
         final int node = number / ON_A_NODE;
         return ChunkClient.asyncConnect(new ChunkClient.Context()
-                .session(new SessionContext().channel(channel).incarnation(1).errorHandler(error -> lost++))
+                .session(new SessionContext()
+                        .channel(channel)
+                        .secretsFile(secrets)
+                        .incarnation(1)
+                        .errorHandler(this::onError))
                 .registration(new ChunkRegistration(
                         "n" + node,
                         "10." + (node >> 16) + "." + (node >> 8 & 0xFF) + "." + (node & 0xFF),
@@ -60,13 +70,31 @@ final class Daemons implements AutoCloseable {
                 }));
     }
 
-    /** One look at each, and a pause. */
+    private void onError(final Throwable error) {
+        lost++;
+        lastError = String.valueOf(error.getMessage());
+    }
+
+    /** What a daemon was told last; empty where none had an error. */
+    String lastError() {
+        return lastError;
+    }
+
+    /** The pause since the last round, and one look at each. */
     void round() {
-        final long endNs = System.nanoTime() + ROUND_NS;
+        while (System.nanoTime() - nextRoundNs < 0) {
+            LockSupport.parkNanos(nextRoundNs - System.nanoTime());
+        }
+        final long startNs = System.nanoTime();
         for (final ChunkClient client : clients) {
             client.poll();
         }
-        LockSupport.parkNanos(endNs - System.nanoTime());
+        polls += clients.size();
+        nextRoundNs = startNs + Math.max(ROUND_NS, System.nanoTime() - startNs) + lateNs;
+    }
+
+    long polls() {
+        return polls;
     }
 
     /** Whether each has had an ack since this was forgotten last. */

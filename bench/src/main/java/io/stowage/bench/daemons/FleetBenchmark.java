@@ -2,13 +2,23 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.BenchException;
 import io.stowage.bench.RunDirectory;
+import io.stowage.client.SessionContext;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.MediaContext;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Connects the daemons and extent managers, watches them for a while, kills the server, and waits until the next one serves them all. */
 public final class FleetBenchmark {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long OPERATOR_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private FleetBenchmark() {}
 
@@ -23,80 +33,133 @@ public final class FleetBenchmark {
     public static FleetReport run(final FleetOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory())) {
             final Path data = directory.path().resolve("server");
-            try (FleetServer fleet = options.isCluster() ? new ThreeMembers(data) : new OneServer(data);
-                    Daemons daemons = new Daemons(options.chunks(), fleet.chunkChannel());
-                    Managers managers = new Managers(options.managers(), fleet.sessionChannel())) {
-                final ServerProcess server = fleet.process();
-                final long memoryBefore = server.memoryBytes();
-                final long descriptorsBefore = server.descriptors();
-                progress.println(
-                        "connecting " + options.chunks() + " daemons and " + options.managers() + " extent managers");
-                final Served connected = awaitAll(daemons, managers);
-
-                progress.println("watching them for " + options.seconds() + " s");
-                final long acksBefore = daemons.acks();
-                final long lostBefore = daemons.lost();
-                final long managersLostBefore = managers.lost();
-                final double processorBefore = server.processorSeconds();
-                final long logBefore = server.logPosition();
-                final long startNs = System.nanoTime();
-                final long statusMs;
-                try (StatusWatch operator = new StatusWatch(fleet.sessionChannel(), fleet.directory())) {
-                    while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(options.seconds())) {
-                        daemons.round();
-                    }
-                    statusMs = operator.longestMs();
-                }
-                final double elapsed = (System.nanoTime() - startNs) / 1e9;
-                final double processorShare = (server.processorSeconds() - processorBefore) / elapsed;
-                final long logBytes = server.logPosition() - logBefore;
-                final long memoryBytes = server.memoryBytes() - memoryBefore;
-                final long descriptors = server.descriptors() - descriptorsBefore;
-                final long acks = daemons.acks() - acksBefore;
-                final long lost = daemons.lost() - lostBefore;
-                final long managersLost = managers.lost() - managersLostBefore;
-
-                progress.println("killing the server");
-                final long againNs = System.nanoTime();
-                fleet.kill();
-                // What was answered before is still on the way.
-                daemons.round();
-                daemons.forgetAcks();
-                managers.forget();
-                fleet.takeOver();
-                final long startMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - againNs);
-                final Served again = awaitAll(daemons, managers);
-                return new FleetReport(
-                        options.chunks(),
-                        connected.chunksMs(),
-                        options.seconds(),
-                        acks,
-                        lost,
-                        processorShare,
-                        memoryBytes,
-                        descriptors,
-                        Math.round(logBytes / elapsed),
-                        startMs + again.chunksMs(),
-                        options.managers(),
-                        connected.managersMs(),
-                        managersLost,
-                        startMs + again.managersMs(),
-                        statusMs);
+            final Path secrets = directory.path().resolve("secrets");
+            SecretsFile.write(secrets, Secrets.generate(new SecureRandom()));
+            try (FleetServer fleet =
+                            options.isCluster() ? new ThreeMembers(data, secrets) : new OneServer(data, secrets);
+                    Managers managers = new Managers(options.managers(), fleet.sessionChannel(), secrets)) {
+                return measure(options, fleet, managers, secrets, progress);
             }
         }
     }
 
-    private static Served awaitAll(final Daemons daemons, final Managers managers) {
-        final long startNs = System.nanoTime();
+    private static FleetReport measure(
+            final FleetOptions options,
+            final FleetServer fleet,
+            final Managers managers,
+            final Path secrets,
+            final PrintStream progress) {
+        final ServerProcess server = fleet.process();
+        final long memoryBefore = server.memoryBytes();
+        final long descriptorsBefore = server.descriptors();
+        final long heapBefore = liveHeapBytes();
+        progress.println("connecting " + options.chunks() + " daemons and " + options.managers() + " extent managers");
+        final HealthWatch health = new HealthWatch(operator(fleet, secrets), options.chunks());
+        final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        final long ownAtBeginNs = threads.getCurrentThreadCpuTime();
+        final double processorAtBegin = server.processorSeconds();
+        final long beginNs = System.nanoTime();
+        try (health;
+                Daemons daemons = new Daemons(options.chunks(), fleet.chunkChannel(), secrets, options.lateMs())) {
+            final Served connected = awaitAll(beginNs, daemons, managers, health);
+            final long connectWorkNs = threads.getCurrentThreadCpuTime() - ownAtBeginNs;
+            final double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+
+            progress.println("watching them for " + options.seconds() + " s");
+            final long acksBefore = daemons.acks();
+            final long lostBefore = daemons.lost();
+            final long pollsBefore = daemons.polls();
+            final long managersLostBefore = managers.lost();
+            final double processorBefore = server.processorSeconds();
+            final long logBefore = server.logPosition();
+            final long startNs = System.nanoTime();
+            final long statusMs;
+            final long pollNs;
+            try (StatusWatch operator = new StatusWatch(() -> operator(fleet, secrets))) {
+                final long ownBeforeNs = threads.getCurrentThreadCpuTime();
+                do {
+                    daemons.round();
+                } while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(options.seconds()));
+                pollNs = (threads.getCurrentThreadCpuTime() - ownBeforeNs) / Math.max(1, daemons.polls() - pollsBefore);
+                statusMs = operator.longestMs();
+            }
+            final double elapsed = (System.nanoTime() - startNs) / 1e9;
+            final double processorShare = (server.processorSeconds() - processorBefore) / elapsed;
+            final long logBytes = server.logPosition() - logBefore;
+            final long memoryBytes = server.memoryBytes() - memoryBefore;
+            final long descriptors = server.descriptors() - descriptorsBefore;
+            final long acks = daemons.acks() - acksBefore;
+            final long lost = daemons.lost() - lostBefore;
+            final long managersLost = managers.lost() - managersLostBefore;
+            final long heapBytes = liveHeapBytes() - heapBefore;
+
+            if (daemons.lost() > 0) {
+                progress.println("the last error of a daemon: " + daemons.lastError());
+            }
+            progress.println("killing the server");
+            final long againNs = System.nanoTime();
+            fleet.kill();
+            // What was answered before is still on the way.
+            daemons.round();
+            daemons.forgetAcks();
+            managers.forget();
+            fleet.takeOver();
+            final Served again = awaitAll(againNs, daemons, managers, health);
+            return new FleetReport(
+                    options.chunks(),
+                    options.lateMs(),
+                    TimeUnit.NANOSECONDS.toMillis(health.allHealthyNs() - beginNs),
+                    lostBefore,
+                    TimeUnit.NANOSECONDS.toMillis(connectWorkNs),
+                    Math.round(1_000 * (processorBefore - processorAtBegin)),
+                    load,
+                    heapBytes / Math.max(1, options.chunks()),
+                    pollNs,
+                    connected.chunksMs(),
+                    options.seconds(),
+                    acks,
+                    lost,
+                    processorShare,
+                    memoryBytes,
+                    descriptors,
+                    Math.round(logBytes / elapsed),
+                    again.chunksMs(),
+                    options.managers(),
+                    connected.managersMs(),
+                    managersLost,
+                    again.managersMs(),
+                    statusMs);
+        }
+    }
+
+    /** By the media driver of the server. */
+    private static BlockingOperator operator(final FleetServer fleet, final Path secrets) {
+        return BlockingOperator.connect(
+                new SessionContext()
+                        .channel(fleet.sessionChannel())
+                        .secretsFile(secrets)
+                        .aeronDirectoryName(MediaContext.defaultAeronDirectoryName(fleet.directory()))
+                        .connectTimeoutNs(OPERATOR_TIMEOUT_NS),
+                OPERATOR_TIMEOUT_NS);
+    }
+
+    private static long liveHeapBytes() {
+        final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
+    }
+
+    private static Served awaitAll(
+            final long startNs, final Daemons daemons, final Managers managers, final HealthWatch health) {
         long chunksMs = -1;
         long managersMs = -1;
-        while (chunksMs < 0 || managersMs < 0) {
+        while (chunksMs < 0 || managersMs < 0 || !health.areAllHealthy()) {
+            daemons.round();
             final long elapsedNs = System.nanoTime() - startNs;
             if (elapsedNs > PATIENCE_NS) {
                 throw new BenchException("after minutes only " + daemons.ackedCount() + " daemons and "
                         + managers.readyCount() + " extent managers are served");
             }
-            daemons.round();
             chunksMs = chunksMs < 0 && daemons.areAllAcked() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : chunksMs;
             managersMs =
                     managersMs < 0 && managers.areAllReady() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : managersMs;

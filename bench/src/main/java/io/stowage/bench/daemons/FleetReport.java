@@ -10,6 +10,14 @@ import java.util.List;
 /**
  * What a fleet of chunk daemons costs a server.
  *
+ * @param lateMs            by which their thread was late for each round, milliseconds.
+ * @param healthyMs         from the making of the first until the server called all healthy, milliseconds.
+ * @param connectErrors     attempts that failed, and sessions that were lost, until all had an ack.
+ * @param connectWorkMs     processor time of their thread until then, milliseconds.
+ * @param serverWorkMs      processor time of the server until then, milliseconds.
+ * @param loadAverage       of the machine in the last minute, when all had an ack.
+ * @param daemonHeapBytes   that each takes.
+ * @param pollNs            processor time for one poll of one daemon while they were watched, nanoseconds.
  * @param connectMs         until all were registered and had their first ack, milliseconds.
  * @param seconds           for which they were watched.
  * @param acks              of keepalives in that time.
@@ -27,6 +35,14 @@ import java.util.List;
  */
 public record FleetReport(
         int chunks,
+        int lateMs,
+        long healthyMs,
+        long connectErrors,
+        long connectWorkMs,
+        long serverWorkMs,
+        double loadAverage,
+        long daemonHeapBytes,
+        long pollNs,
         long connectMs,
         int seconds,
         long acks,
@@ -47,9 +63,19 @@ public record FleetReport(
     @Override
     public String text() {
         final List<Line> lines = new ArrayList<>();
-        lines.add(new Line("all registered after", connectMs + " ms"));
+        if (lateMs > 0) {
+            lines.add(new Line("their thread is late by", lateMs + " ms"));
+        }
+        lines.add(new Line("all healthy after", healthyMs + " ms"));
+        lines.add(new Line("all had an ack after", connectMs + " ms"));
+        lines.add(new Line("errors until then", connectErrors));
+        lines.add(new Line("their thread had worked for", connectWorkMs + " ms"));
+        lines.add(new Line("the server had worked for", serverWorkMs + " ms"));
+        lines.add(new Line("load average then", format("%.1f", loadAverage)));
         lines.add(new Line("acks in " + seconds + " s", acks));
         lines.add(new Line("sessions lost", lost));
+        lines.add(new Line("a daemon: heap", format("%.1f KiB", daemonHeapBytes / 1024.0)));
+        lines.add(new Line("a daemon: one poll", pollNs + " ns"));
         lines.add(new Line("server: share of a processor", format("%.1f %%", 100 * processorShare)));
         lines.add(new Line("server: more memory", (memoryBytes >> 20) + " MiB"));
         lines.add(new Line("server: more descriptors", descriptors));

@@ -11,6 +11,7 @@ import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.server.CrowdedDriver;
 import io.stowage.server.IdleStrategyKind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ final class Managers implements Agent, AutoCloseable {
     private final AtomicLong lost = new AtomicLong();
     private final AgentRunner runner;
 
-    Managers(final int count, final String channel) {
+    Managers(final int count, final String channel, final Path secrets) {
         served = new AtomicIntegerArray(count);
         driver = CrowdedDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
@@ -66,6 +67,7 @@ final class Managers implements Agent, AutoCloseable {
                     .session(new SessionContext()
                             .aeron(aeron)
                             .channel(channel)
+                            .secretsFile(secrets)
                             .senderId(number + 1)
                             .incarnation(1)
                             .errorHandler(error -> lost.incrementAndGet()))

@@ -2,6 +2,7 @@ package io.stowage.bench.daemons;
 
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.session.SecretsFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +19,7 @@ final class MemberProgram {
 
     private MemberProgram() {}
 
-    /** Arguments: directory, members, number of this one. */
+    /** Arguments: directory, members, number of this one, secrets file. */
     public static void main(final String[] args) throws IOException {
         final PrintStream answers = System.out;
         // Whatever a library prints must not be taken for an answer.
@@ -28,6 +29,7 @@ final class MemberProgram {
                         .directory(Path.of(args[0]))
                         .clusterId(CLUSTER)
                         .members(args[1])
+                        .secrets(SecretsFile.read(Path.of(args[3])))
                         .memberId(id));
                 BufferedReader questions =
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {

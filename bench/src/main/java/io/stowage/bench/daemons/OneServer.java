@@ -6,16 +6,20 @@ import java.util.List;
 /** A server that stands alone: after a failure it is started again on its directory. */
 final class OneServer implements FleetServer {
     private final Path directory;
+    private final Path secrets;
     private ServerProcess process;
 
-    OneServer(final Path directory) {
+    OneServer(final Path directory, final Path secrets) {
+        this.secrets = secrets;
         this.directory = directory;
         process = start(0, 0);
     }
 
     private ServerProcess start(final int port, final int datagramPort) {
         return new ServerProcess(
-                directory, ServerProgram.class, List.of("localhost:" + port, Integer.toString(datagramPort)));
+                directory,
+                ServerProgram.class,
+                List.of("localhost:" + port, Integer.toString(datagramPort), secrets.toString()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stowage.bench.daemons;
 
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.session.SecretsFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 final class ServerProgram {
     private ServerProgram() {}
 
-    /** Arguments: directory, endpoint, port for datagrams. */
+    /** Arguments: directory, endpoint, port for datagrams, secrets file. */
     public static void main(final String[] args) throws IOException {
         final PrintStream answers = System.out;
         // Whatever a library prints must not be taken for an answer.
@@ -20,6 +21,7 @@ final class ServerProgram {
         try (StandaloneServer server = StandaloneServer.launch(new StandaloneServer.Context()
                         .directory(Path.of(args[0]))
                         .endpoint(args[1])
+                        .secrets(SecretsFile.read(Path.of(args[3])))
                         .datagramPort(Integer.parseInt(args[2])));
                 BufferedReader questions =
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {

@@ -26,7 +26,7 @@ final class ThreeMembers implements FleetServer {
     private final List<ServerProcess> living = new ArrayList<>();
     private final ServerProcess leader;
 
-    ThreeMembers(final Path root) {
+    ThreeMembers(final Path root, final Path secrets) {
         this.root = root;
         members = IntStream.range(0, MEMBERS)
                 .mapToObj(member -> member + "=localhost:" + (FIRST_PORT + PORTS_APART * member))
@@ -38,7 +38,9 @@ final class ThreeMembers implements FleetServer {
         }
         for (int member = 0; member < MEMBERS; member++) {
             living.add(new ServerProcess(
-                    root.resolve("member-" + member), MemberProgram.class, List.of(members, Integer.toString(member))));
+                    root.resolve("member-" + member),
+                    MemberProgram.class,
+                    List.of(members, Integer.toString(member), secrets.toString())));
         }
         leader = awaitLeader();
     }
