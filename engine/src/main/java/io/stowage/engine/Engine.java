@@ -1,6 +1,7 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
@@ -16,12 +17,14 @@ import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.engine.table.RowTable;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -155,6 +158,21 @@ public final class Engine implements AutoCloseable {
      */
     public void levelHeldBy(final long members) {
         queries.levelHeldBy(members);
+    }
+
+    /** Tells that the disk of this host is nearly full: for operators alone, and no part of the state. A server that stands alone is member -1. */
+    public void noteFullDisk(final int member, final byte[] directory, final long neededBytes, final long freeBytes) {
+        tables.troubles.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
+    }
+
+    /** The disk of this host has room. */
+    public void settleFullDisk(final int member) {
+        tables.troubles.settle(TroubleKind.SERVER_DISK_FULL, member);
+    }
+
+    /** Names who adds the host's own troubles to an empty list, each time that troubles are asked for: no part of the state. */
+    public void troublesOfHost(final Consumer<Troubles> host) {
+        queries.troublesOfHost(host);
     }
 
     /** Whether a message asks and changes nothing: true for queries, which are not logged. */

@@ -391,6 +391,18 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * Extent managers that have lost data, or are silent.
+     *
+     * @return in the order of their ids; none from a server before 0.3.
+     */
+    public List<ObstacleRow> obstacles() {
+        return ems(row -> row.silentMs() == EmsReplyDecoder.RowsDecoder.silentMsNullValue()
+                        || (row.unrecoverable() | row.silentMs()) == 0
+                ? null
+                : new ObstacleRow((int) row.em(), row.unrecoverable(), row.silentMs(), row.slotsBackInMs()));
+    }
+
+    /**
      * What the server steers repositions by.
      *
      * @return as of now.
@@ -456,9 +468,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Disks that are gone, and registrations and reports that are refused.
+     * Disks that are gone; registrations, reports and secrets that are refused; a server that lacks secrets.
      *
-     * @return the newest 128 at most; none from a server before version 0.3.
+     * @return the newest 128 at most, and those of the host that answers; none from a server before version 0.3.
      */
     public List<TroubleRow> troubles() {
         final DirectBuffer reply = send(begin(new TroublesQueryEncoder()));

@@ -102,6 +102,11 @@ public final class DatagramDoor implements AutoCloseable {
         return channel.socket().getLocalPort();
     }
 
+    /** Datagrams that the kernel has dropped because the socket's buffer was full. Reads a file: not for a thread that serves. */
+    public long overflowCount() {
+        return channel.socket().getLocalSocketAddress() instanceof InetSocketAddress own ? KernelDrops.of(own) : 0;
+    }
+
     private void run() {
         while (!isClosed) {
             try {
@@ -111,6 +116,7 @@ public final class DatagramDoor implements AutoCloseable {
                     nextSweepNs = nowNs + SWEEP_INTERVAL_NS;
                     sessions.sweep(nowNs);
                 }
+                link.sessionCount(sessions.size());
                 if (work == 0 && nowNs - lastTakenNs < BUSY_NS) {
                     // Not on the socket: to be woken for each datagram costs more than the datagram.
                     LockSupport.parkNanos(BUSY_PAUSE_NS);

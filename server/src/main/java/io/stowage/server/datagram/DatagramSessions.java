@@ -220,6 +220,7 @@ final class DatagramSessions implements MessageHandler {
             final ClientClaim claim,
             final long sessionId,
             final @Nullable Refusal refusal) {
+        settings.refusals().note(claim, to.getAddress().getHostAddress(), refusal);
         if (refusal == null) {
             send(to, event.verdict(claim.correlationId(), sessionId, host.position(), null), event.length());
             return;

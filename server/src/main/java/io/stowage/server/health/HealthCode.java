@@ -13,11 +13,28 @@ public enum HealthCode {
             "start what is down, and see that this machine reaches all members; 'stowage cluster status' shows them",
             Level.WARN,
             Level.ERROR),
+    /** No room for the log. */
+    SERVER_DISK_FULL(
+            "The disk of the server, or of the member that leads, has less than `journal.min-free-bytes` free. A server refuses all commands, and loses nothing; a member stops once the disk takes no more.",
+            "make room on that disk, but delete nothing in the data directory: a server goes on by itself. In a cluster look at the disks of all members, and start those again whose journal has ended",
+            Level.ERROR),
     /** The log's time is not this machine's. */
     CLOCKS_DIFFER(
             "The time of the cluster and that of this machine are more than 10 s apart.",
             "see that NTP runs on this machine and on the servers",
             Level.WARN),
+    /** Clients that are locked out. */
+    SECRET_REFUSED(
+            "Clients were refused for their secrets in the last hour, and have not got in since. Told by the server that leads, since its start; names and addresses are what the clients claim.",
+            "give each the secrets file of its kind, and start it again; one that you do not know is a stranger, for the firewall",
+            Level.WARN),
+
+    /** Open to other users. */
+    NO_SECRETS(
+            "The server has no secrets, and several people have an account on its machine (`server.accounts-file`): each of them may act in any role. Not shown by `status` and `top`.",
+            "run 'stowage init --add-secrets' as the server's user, with its --dir; programs of your own then need their secrets file",
+            Level.WARN),
+
     /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
     /** An extent manager runs, and what it says is not taken. */
@@ -82,6 +99,16 @@ public enum HealthCode {
     RECOVERY_STUCK(
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",
             "add chunks, or bring back those that are silent; 'stowage em slots' shows who waits",
+            Level.WARN),
+    /** Segments without enough sources. */
+    DATA_LOST(
+            "Extents have too few segments left to be rebuilt: no replica, or fewer than k shards, on chunks that are not LOST.",
+            "bring back the LOST chunks with their disks, and remove none of them; else restore the volumes from a backup. The extent manager knows which ones",
+            Level.ERROR),
+    /** Poor nodes that are needed. */
+    NODE_POOR(
+            "Nodes have a poor network, and still get new data: without them extents would be refused or spread less, or more than half of a rack be isolated.",
+            "see to their cards and cables; 'stowage chunk peers CHUNK' shows the paths",
             Level.WARN),
     /** A poor network between the nodes. */
     NETWORK_POOR(

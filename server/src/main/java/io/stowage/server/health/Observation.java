@@ -5,10 +5,12 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.TroubleKind;
 import java.util.List;
 
 /**
@@ -22,6 +24,7 @@ import java.util.List;
  * @param members      as they answer themselves; none of a server that stands alone.
  * @param steering     with what the network is like.
  * @param recovery     of each extent manager.
+ * @param obstacles    extent managers that have lost data, or are silent.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 public record Observation(
@@ -35,6 +38,7 @@ public record Observation(
         List<MemberAnswer> members,
         SteeringStatus steering,
         List<RecoveryRow> recovery,
+        List<ObstacleRow> obstacles,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
     public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
@@ -44,7 +48,7 @@ public record Observation(
         // Most clusters are well most of the time, and thousands of rows cost time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> troubles = state.troubles();
-        final boolean isWell = troubles.isEmpty()
+        final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0);
@@ -59,7 +63,12 @@ public record Observation(
                 members,
                 state.steering(),
                 state.recovery(),
+                state.obstacles(),
                 isWell ? Fleet.NONE : Fleet.of(state));
+    }
+
+    private static boolean needsNoNames(final TroubleRow trouble) {
+        return trouble.kind() == TroubleKind.SECRET_REFUSED || trouble.kind() == TroubleKind.NO_SECRETS;
     }
 
     /** With all chunks and nodes, whether they are well or not. */
@@ -77,6 +86,7 @@ public record Observation(
                         members,
                         steering,
                         recovery,
+                        obstacles,
                         Fleet.of(state));
     }
 }
