@@ -41,6 +41,9 @@ final class MemoryDisks implements Disks {
     int listings;
     int longestMs = 300;
 
+    /** Deletions take effect, and copies are answered, so much later still. */
+    int lateMs;
+
     private final Random random;
     private final List<Step> steps = new ArrayList<>();
     private long nowMs;
@@ -83,7 +86,8 @@ final class MemoryDisks implements Disks {
                     }
                     destination.put(extent.id(), generation);
                     return generation;
-                }));
+                }))
+                .thenCompose(generation -> pause(lateMs).thenApply(_ -> generation));
     }
 
     @Override
@@ -96,11 +100,12 @@ final class MemoryDisks implements Disks {
 
     @Override
     public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
-        return later(() -> {
-            // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
-            deletions += reach(chunk).files.keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
-            return true;
-        });
+        return pause(lateMs)
+                .thenCompose(_ -> later(() -> {
+                    // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
+                    deletions += reach(chunk).files.keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
+                    return true;
+                }));
     }
 
     private Disk reach(final Chunk chunk) {
@@ -116,8 +121,12 @@ final class MemoryDisks implements Disks {
     }
 
     private CompletableFuture<Boolean> pause() {
+        return pause(random.nextInt(longestMs));
+    }
+
+    private CompletableFuture<Boolean> pause(final int ms) {
         final CompletableFuture<Boolean> over = new CompletableFuture<>();
-        steps.add(new Step(nowMs + random.nextInt(longestMs), () -> over.complete(true)));
+        steps.add(new Step(nowMs + ms, () -> over.complete(true)));
         return over;
     }
 }

@@ -239,8 +239,13 @@ final class BlockStore implements AutoCloseable {
     private String countsInDisorder() {
         final Map<Integer, List<Long>> counted = new TreeMap<>();
         for (final JsonNode row : order("chunk", "space")) {
+            final boolean isThere = daemons.stream()
+                    .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt());
             final List<Long> figures = Stream.of("segments", "thick", "thinUsed", "thickRx", "thinRx")
-                    .map(name -> row.get(name).asLong())
+                    // Of a disk that is away, the last measurement stands.
+                    .map(name -> name.equals("thinUsed") && !isThere
+                            ? 0
+                            : row.get(name).asLong())
                     .toList();
             if (figures.stream().anyMatch(figure -> figure != 0)) {
                 counted.put(row.get("chunk").asInt(), figures);

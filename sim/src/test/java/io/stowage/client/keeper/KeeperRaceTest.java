@@ -1,0 +1,51 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.keeper.MemoryDisks.Disk;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A copy and a deletion of one extent's segments never meet. Of four disks, one is left to be the destination. */
+class KeeperRaceTest {
+    private final Store store = new Store(4, new Random(1));
+    private final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
+    private final Disk free = store.disks.all.values().stream()
+            .filter(disk -> disk.files.isEmpty())
+            .findAny()
+            .orElseThrow();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void shouldNotCopyToWhereADeletionIsOnItsWay() {
+        store.disks.lateMs = 2 * (int) Store.COMPARE_MS;
+        free.put(extent.id(), extent.generation());
+        store.await("it is found", () -> store.keeper.status().leftovers() > 0);
+        store.pass(5_000);
+        store.disks.lateMs = 0;
+
+        moveAndWatch();
+    }
+
+    @Test
+    void shouldNotTakeACopyThatIsNotYetStoredForALeftover() {
+        store.disks.lateMs = 2 * (int) Store.COMPARE_MS;
+
+        moveAndWatch();
+    }
+
+    private void moveAndWatch() {
+        store.server.require(
+                store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
+        for (long ms = 0; ms < 4 * Store.COMPARE_MS; ms += 100) {
+            store.pass(100);
+            assertThat(store.goodSegments(store.extent(extent.id()))).isEqualTo(3);
+        }
+        assertThat(store.extent(extent.id()).currentChunks()).contains(free.chunk);
+    }
+}
