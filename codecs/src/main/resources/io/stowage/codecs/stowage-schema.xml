@@ -107,6 +107,7 @@
       <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with most">10</validValue>
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
+      <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -508,6 +509,8 @@
     <field name="goneChunk" id="24" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
     <field name="unknownSegments" id="25" type="uint32" presence="optional" sinceVersion="3" description="Segments of its own on the disks for which its table cannot account"/>
     <field name="unknownChunk" id="26" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
+    <field name="failingSegments" id="27" type="uint32" presence="optional" sinceVersion="3" description="Segments whose copies fail again and again"/>
+    <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Last destination of most of these"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>

@@ -66,7 +66,11 @@ final class Keeper implements ExtentListener, Repairs.Listener {
                 + leftovers.poll(protocol, comparisons::isCompared, repairs::isCopying, nowNs);
         if (Math.abs(nowNs - findingsAtNs) >= FINDINGS_NS) {
             findingsAtNs = nowNs;
-            protocol.diskFindings(finding(books.stale()), finding(comparisons.lost()), finding(comparisons.unknown()));
+            protocol.diskFindings(
+                    finding(books.stale()),
+                    finding(comparisons.lost()),
+                    finding(comparisons.unknown()),
+                    finding(repairs.failing()));
         }
         return work;
     }

@@ -4,13 +4,16 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,8 @@ final class Repairs {
     /** The pauses of so many failures outlast a daemon's restart, and the time after which a dead one counts as silent. */
     private static final int FAILURES_BEFORE_ELSEWHERE = 8;
 
+    private static final int FAILURES_TO_TELL = 5;
+
     /** Then it is tried again: there may be no other chunk. */
     private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -49,6 +54,7 @@ final class Repairs {
         private @Nullable RepairPlan plan;
         private @Nullable Reposition reposition;
         private @Nullable Copy copy;
+        private boolean isPaused;
         private int failures;
         private long failedAtNs;
         private int avoided;
@@ -67,6 +73,9 @@ final class Repairs {
     private final Agenda<Long> reviews = new Agenda<>();
     private final Map<Long, Job> jobs = new HashMap<>();
     private final Queue<Reposition> granted = new ArrayDeque<>();
+
+    /** The last destination of each extent whose copies fail again and again. */
+    private final Map<Long, Integer> failing = new HashMap<>();
 
     /** By the numbers of their repositions. */
     private final Map<Long, Copy> copying = new HashMap<>();
@@ -115,6 +124,11 @@ final class Repairs {
         return jobs.size();
     }
 
+    /** Extents whose copies fail again and again, by the chunk of the last try. */
+    Map<Integer, Long> failing() {
+        return failing.values().stream().collect(Collectors.groupingBy(chunk -> chunk, Collectors.counting()));
+    }
+
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         int work = 0;
@@ -137,9 +151,9 @@ final class Repairs {
             return;
         }
         final long sinceNs = nowNs - job.failedAtNs;
-        if (job.failures > 0 && sinceNs < pauseNs(job)) {
+        final boolean isPaused = job.failures > 0 && sinceNs < pauseNs(job);
+        if (isPaused) {
             review(job.extent, job.failedAtNs + pauseNs(job));
-            return;
         }
         if (job.avoided != 0 && sinceNs < AVOIDED_NS) {
             review(job.extent, job.failedAtNs + AVOIDED_NS);
@@ -149,7 +163,7 @@ final class Repairs {
         final Extent extent = books.extent(job.extent);
         final RepairPlan plan = extent == null ? null : RepairPlan.of(extent, chunks, job.avoided);
         if (job.reposition != null) {
-            if (Objects.equals(plan, job.plan)) {
+            if (Objects.equals(plan, job.plan) && isPaused == job.isPaused) {
                 return;
             }
             if (!protocol.repositions().remove(job.reposition)) {
@@ -160,11 +174,17 @@ final class Repairs {
         }
         if (extent == null || plan == null) {
             jobs.remove(job.extent);
+            failing.remove(job.extent);
             return;
         }
         job.plan = plan;
         job.reposition = plan.toReposition(extent.kind()).attach(job);
-        protocol.repositions().add(job.reposition);
+        job.isPaused = isPaused;
+        if (isPaused) {
+            protocol.repositions().postpone(job.reposition);
+        } else {
+            protocol.repositions().add(job.reposition);
+        }
     }
 
     /** False if it has to wait. */
@@ -181,12 +201,8 @@ final class Repairs {
             // A deletion that overtook the copy would take the new segment.
             return false;
         }
-        final List<Chunk> sources =
-                Arrays.stream(reposition.readFrom()).mapToObj(this::chunk).toList();
-        final boolean isShardThere =
-                plan.action() == RepairPlan.Action.MOVE && sources.getFirst().id() == plan.chunk();
-        final Copy copy = new Copy(
-                extent, plan.index(), isShardThere ? sources.subList(0, 1) : sources, chunk(reposition.destination()));
+        final Copy copy =
+                new Copy(extent, plan.index(), sources(job, plan, extent, reposition), chunk(reposition.destination()));
         job.copy = copy;
         copying.put(reposition.number(), copy);
         calls.start(
@@ -195,6 +211,31 @@ final class Repairs {
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
+    }
+
+    /**
+     * Those that the server chose. It does not know that a source cannot be read, and would choose it for ever: so after each failure the others take their turn, though
+     * the slots stay where it put them.
+     */
+    private List<Chunk> sources(
+            final Job job, final RepairPlan plan, final Extent extent, final Reposition reposition) {
+        final List<Integer> ids =
+                new ArrayList<>(Arrays.stream(reposition.readFrom()).boxed().toList());
+        plan.sources().stream()
+                .filter(id -> chunks.isAlive(id) && !ids.contains(id))
+                .forEach(ids::add);
+        Collections.rotate(ids, -job.failures);
+        final Integer moved = plan.chunk();
+        // A segment that moves is read where it stands, or made of the others.
+        final boolean isThere = ids.contains(moved)
+                && (ids.getFirst().equals(moved) || ids.size() <= extent.kind().needed());
+        return isThere
+                ? List.of(chunk(moved))
+                : ids.stream()
+                        .filter(id -> !id.equals(moved))
+                        .limit(extent.kind().needed())
+                        .map(this::chunk)
+                        .toList();
     }
 
     private void store(
@@ -218,6 +259,7 @@ final class Repairs {
             return;
         }
         job.failures = 0;
+        failing.remove(job.extent);
         job.avoided = 0;
         end(job, nowNs);
         listener.onLeftBehind(
@@ -230,6 +272,9 @@ final class Repairs {
         protocol.endReposition(reposition, false);
         job.failures++;
         job.failedAtNs = nowNs;
+        if (job.failures >= FAILURES_TO_TELL) {
+            failing.put(job.extent, reposition.destination());
+        }
         final RepairPlan plan = Objects.requireNonNull(job.plan);
         final boolean mayWait = plan.action() == RepairPlan.Action.RENEW
                 && plan.redundancyLeft() > 0

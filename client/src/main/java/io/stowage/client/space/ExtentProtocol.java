@@ -498,9 +498,11 @@ public final class ExtentProtocol {
      * @param stale   segments that missed a write or are gone from their disks, and are not yet renewed.
      * @param gone    segments that are gone from their disks, of whose extents too little is left to rebuild them.
      * @param unknown segments on the disks for which the tables cannot account.
+     * @param failing segments whose copies fail again and again, by their last destinations.
      */
-    public void diskFindings(final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown) {
-        heartbeat.diskFindings(stale, gone, unknown);
+    public void diskFindings(
+            final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown, final DiskFinding failing) {
+        heartbeat.diskFindings(stale, gone, unknown, failing);
     }
 
     /** Asks for a report as soon as may be: {@link ExtentListener#onReported} tells when it took effect. */

@@ -37,6 +37,7 @@ final class Heartbeat {
     private DiskFinding stale = DiskFinding.NONE;
     private DiskFinding gone = DiskFinding.NONE;
     private DiskFinding unknown = DiskFinding.NONE;
+    private DiskFinding failing = DiskFinding.NONE;
     private long topologyVersion;
     private long awaitedCorrelationId = NONE;
     private long sentNs;
@@ -71,10 +72,15 @@ final class Heartbeat {
         }
     }
 
-    void diskFindings(final DiskFinding newStale, final DiskFinding newGone, final DiskFinding newUnknown) {
+    void diskFindings(
+            final DiskFinding newStale,
+            final DiskFinding newGone,
+            final DiskFinding newUnknown,
+            final DiskFinding newFailing) {
         stale = newStale;
         gone = newGone;
         unknown = newUnknown;
+        failing = newFailing;
     }
 
     void topologyVersion(final long version) {
@@ -106,7 +112,9 @@ final class Heartbeat {
                 .goneSegments(gone.segments())
                 .goneChunk(gone.chunk())
                 .unknownSegments(unknown.segments())
-                .unknownChunk(unknown.chunk());
+                .unknownChunk(unknown.chunk())
+                .failingSegments(failing.segments())
+                .failingChunk(failing.chunk());
         quotas.encode(beat, (out.maxFrameLength() - OVERHEAD) / QUOTA_LENGTH);
         beat.unusableCount(0);
         if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + beat.encodedLength()) < 0) {

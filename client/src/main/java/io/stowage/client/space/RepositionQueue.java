@@ -111,6 +111,17 @@ public final class RepositionQueue {
     }
 
     /**
+     * Counts a segment as missing without asking for it, as during the pause after a copy that failed. To go on, {@link #remove} and {@link #add} it.
+     *
+     * @param segment that does not wait or run.
+     */
+    public void postpone(final Reposition segment) {
+        add(segment);
+        line.remove(segment);
+        segment.state = State.REFUSED;
+    }
+
+    /**
      * Takes a segment out of the queue: its extent is gone, or whole again.
      *
      * @param segment to be forgotten.

@@ -153,6 +153,7 @@ public final class ExtentManagerCommands {
         note(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
         note(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
         note(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
+        note(command, em, TroubleKind.COPIES_FAILING, heartbeat.failingSegments(), heartbeat.failingChunk());
         heartbeatReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(heartbeatReply.header(), command, ResultCode.OK, Reason.NONE);
         heartbeatReply

@@ -84,7 +84,8 @@ final class TroubleQueries {
         if (trouble.kind == TroubleKind.REPORT_REFUSED
                 || trouble.kind == TroubleKind.SEGMENTS_STALE
                 || trouble.kind == TroubleKind.SEGMENTS_GONE
-                || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN) {
+                || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || trouble.kind == TroubleKind.COPIES_FAILING) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }
         final boolean isRecent = Math.abs(nowMs - trouble.toldAtMs) <= RETRY_MS;

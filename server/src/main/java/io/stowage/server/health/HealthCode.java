@@ -115,6 +115,11 @@ public enum HealthCode {
             "Segments are gone from disks that keep alive, or are older than their extents, and too few others are left to rebuild them.",
             "see whether the disks are mounted, and are the right ones; else restore the volumes from a backup",
             Level.ERROR),
+    /** Repairs that get nowhere. */
+    COPIES_FAILING(
+            "An extent manager tries to rebuild or move segments, and the copies fail again and again, whichever source it reads.",
+            "its log says why; see whether it reaches the daemons, and whether their disks read and write",
+            Level.WARN),
     /** Segments that wait to be renewed. */
     SEGMENTS_STALE(
             "Segments have missed writes, or are gone from their disks. Their extent manager renews them in their place.",

@@ -28,6 +28,7 @@ final class SegmentFindings {
                 TroubleKind.SEGMENTS_UNKNOWN,
                 HealthCode.SEGMENTS_UNKNOWN,
                 " on the disks that no table knows, kept");
+        add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
     }
 
     private static void add(
@@ -49,7 +50,8 @@ final class SegmentFindings {
     }
 
     private static Concern concern(final TroubleRow trouble) {
-        final String where = trouble.found() == 1 ? " on chunk " : ", most on chunk ";
+        final String where = (trouble.found() == 1 ? "" : ", most")
+                + (trouble.kind() == TroubleKind.COPIES_FAILING ? " to chunk " : " on chunk ");
         return new Concern(
                 "extent manager",
                 trouble.subject(),

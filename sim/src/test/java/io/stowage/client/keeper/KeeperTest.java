@@ -123,6 +123,53 @@ class KeeperTest {
     }
 
     @Test
+    void shouldReadOtherSourcesWhereOneCannotBeRead() {
+        store.fill(20, REPLICAS);
+        store.fill(20, ExtentKind.erasureCode(THICK, MIB, 2, 2));
+        store.disks.of(1).refusesReads = true;
+
+        store.disks.of(2).isUp = false;
+        store.awaitOrder();
+        store.server.require(store.server.removeChunk(store.operator, 1));
+
+        store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
+        store.awaitOrder();
+    }
+
+    @Test
+    void shouldTellOfCopiesThatKeepFailingAndCountTheirSegmentsAsMissing() {
+        final Extent extent = store.fill(1, REPLICAS).getFirst();
+        store.disks.all.values().forEach(disk -> disk.refusesReads = true);
+        store.disks.of(extent.currentChunks().getFirst()).isUp = false;
+
+        store.pass(2 * LOST_AFTER_MS);
+
+        for (int second = 0; second < 20; second++) {
+            store.pass(1_000);
+            assertThat(store.queries().recovery().getFirst().missing()).isEqualTo(1);
+        }
+        assertThat(store.queries().troubles())
+                .extracting(TroubleRow::kind, TroubleRow::found)
+                .containsExactly(tuple(TroubleKind.COPIES_FAILING, 1L));
+        store.disks.all.values().forEach(disk -> disk.refusesReads = false);
+        store.awaitOrder();
+        store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
+    }
+
+    @Test
+    void shouldCompareADiskWhoseDaemonRestartsBeforeItIsMissed() {
+        store.fill(20, REPLICAS);
+        store.pass(5_000);
+        final Disk disk = store.disks.of(1);
+
+        disk.files.clear();
+        disk.incarnation++;
+        store.pass(70_000);
+
+        assertThat(store.isWhole()).isTrue();
+    }
+
+    @Test
     void shouldCopyAgainWhatWasWrittenMeanwhile() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         final int leaving = extent.currentChunks().getFirst();

@@ -19,8 +19,10 @@ final class MemoryDisks implements Disks {
     static final class Disk {
         final Map<Name, Long> files = new HashMap<>();
         int chunk;
+        long incarnation = 1;
         boolean isUp = true;
         boolean refusesWrites;
+        boolean refusesReads;
 
         long generation(final long extent) {
             return files.getOrDefault(new Name(extent, chunk), 0L);
@@ -76,7 +78,7 @@ final class MemoryDisks implements Disks {
         copies.add(copy);
         final Extent extent = copy.extent();
         return later(() -> copy.sources().stream()
-                        .mapToLong(source -> reach(source).generation(extent.id()))
+                        .mapToLong(source -> read(reach(source), extent))
                         .min()
                         .orElseThrow())
                 .thenCompose(generation -> later(() -> {
@@ -106,6 +108,13 @@ final class MemoryDisks implements Disks {
                     deletions += reach(chunk).files.keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
                     return true;
                 }));
+    }
+
+    private static long read(final Disk disk, final Extent extent) {
+        if (disk.refusesReads) {
+            throw new IllegalStateException("I/O error");
+        }
+        return disk.generation(extent.id());
     }
 
     private Disk reach(final Chunk chunk) {

@@ -118,7 +118,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     /** The disk at a port gets whatever id is next. */
     Disk register(final int port) {
         final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + port);
-        server.require(server.registerNode(operator.actFor(0), ip, "n" + port, "z", "r", ""));
+        server.require(server.registerNode(operator, ip, "n" + port, "z", "r", ""));
         server.require(server.registerChunk(operator, ip, port, "", DISK_BYTES, 0));
         final Disk disk = Objects.requireNonNull(disks.all.get(port));
         disk.chunk = server.registeredChunk();
@@ -129,12 +129,12 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     private void keepAlive(final int port, final Disk disk) {
         if (disk.isUp && fences.containsKey(port)) {
-            final KeepAliveWriter keepAlive = server.keepAlive(operator.actFor(disk.chunk), fences.get(port));
+            final KeepAliveWriter keepAlive = server.keepAlive(
+                    new Sender(Role.CHUNK, disk.chunk, disk.incarnation, 10L + port), fences.get(port));
             keepAlive.tier(Tier.CAPACITY, DISK_BYTES);
             if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
                 fences.put(port, server.fence());
             }
-            operator.actFor(0);
         }
     }
 
