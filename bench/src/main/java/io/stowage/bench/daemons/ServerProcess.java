@@ -140,7 +140,15 @@ final class ServerProcess implements AutoCloseable {
     }
 
     private BenchException ended() {
-        return new BenchException("the server has ended; what it said is beside " + directory);
+        // Its log goes with the benchmark's folder.
+        try (Stream<String> said = Files.lines(directory.resolveSibling(directory.getFileName() + ".log"))) {
+            final List<String> lines =
+                    said.filter(line -> !line.startsWith("\t")).toList();
+            return new BenchException("the server has ended: "
+                    + String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
+        } catch (final IOException e) {
+            return new BenchException("the server has ended, and its log cannot be read: " + e.getMessage(), e);
+        }
     }
 
     private String read(final String what) {

@@ -198,6 +198,7 @@ final class Volumes {
                 .toList();
     }
 
+    @SuppressWarnings("WaitNotInLoop") // Its callers loop.
     private void pause(final long startNs) throws IOException, InterruptedException {
         if (System.nanoTime() - startNs > PATIENCE_NS) {
             throw new IOException("too few replicas answer; see stowage health");
