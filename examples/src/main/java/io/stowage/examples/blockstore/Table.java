@@ -41,7 +41,7 @@ final class Table implements ExtentTable {
         file = new RandomAccessFile(path.toFile(), "rwd");
         final String text = Files.readString(path);
         // A line without its end was cut off by a crash, and never counted.
-        length = text.lastIndexOf('\n') + 1;
+        length = text.lastIndexOf('\n') + 1L;
         text.substring(0, (int) length).lines().forEach(this::apply);
     }
 
