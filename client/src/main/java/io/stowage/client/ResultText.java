@@ -175,9 +175,21 @@ public final class ResultText {
                 "chunk " + found
                         + " is preferred, and excluded or replaced by the same item; take it out of one of the two";
             case REBUILD_HEADROOM ->
-                expected + " bytes are left for new data and " + found
-                        + " were asked for: the rest stays free, so that what is lost can be rebuilt;"
+                (found == 0 ? "too little is left for new data" : expected + " bytes are left for new data and " + found
+                        + " were asked for") + ": the rest stays free, so that what is lost can be rebuilt;"
                         + " free or add space, or lower REBUILD_HEADROOM";
+            case CHUNKS_SILENT -> "it fits once silent or starting chunks keep alive; wait, and ask again";
+            case SPACE_UNSETTLED ->
+                "new thin segments, and reservations from before a restart, count in full until they are reported and"
+                        + " measured; wait for the next report, and ask again";
+            case CHUNKS_FULL -> "too few chunks have the space; ask for less, or free or add space";
+            case OVERSUBSCRIBED ->
+                "the chunks have promised as much thin space as they may; free or add space, or raise OVERSUBSCRIPTION_PPM";
+            case CHUNKS_UNUSABLE ->
+                "the chunks with the space are lost, isolated, in maintenance, being removed or report an error;"
+                        + " bring them back into use, or add others";
+            case TOO_FEW_DOMAINS ->
+                "too few separate nodes or domains offer the tier; add some, ask for fewer replicas or relax the spread";
             case UNKNOWN_ZONE -> "no such zone; list the topology";
             case NOT_LEADING -> "member " + found + " does not lead, member " + expected + " does; name that one";
             case NO_SUCCESSOR ->

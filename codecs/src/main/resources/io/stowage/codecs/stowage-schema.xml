@@ -236,6 +236,12 @@
       <validValue name="CHUNK_ELSEWHERE" sinceVersion="3" description="The chunk of that id is alive at another address: two disks carry one identity, or one was moved a moment ago; found: the chunk id">72</validValue>
       <validValue name="SOURCES_SILENT" sinceVersion="3" description="Too few chunks with a segment of the extent keep alive, and enough are not LOST; expected: how many must be read, found: how many keep alive">73</validValue>
       <validValue name="SOURCES_LOST" sinceVersion="3" description="Too few segments of the extent are left to rebuild from: its data is lost, unless a LOST chunk comes back; expected: how many must be read, found: how many are left">74</validValue>
+      <validValue name="CHUNKS_SILENT" sinceVersion="3" description="Waiting helps: it fits once chunks keep alive that are silent or starting, and not LOST">75</validValue>
+      <validValue name="SPACE_UNSETTLED" sinceVersion="3" description="Waiting helps: it fits once reports and keepalives have settled what counts in full until then: new thin segments, and reservations from before a restart of their extent manager">76</validValue>
+      <validValue name="CHUNKS_FULL" sinceVersion="3" description="Too few chunks have the space, also when all is settled and the silent ones are back">77</validValue>
+      <validValue name="OVERSUBSCRIBED" sinceVersion="3" description="There is space, and the chunks have promised as much as OVERSUBSCRIPTION_PPM allows">78</validValue>
+      <validValue name="CHUNKS_UNUSABLE" sinceVersion="3" description="It would fit with chunks that are LOST, isolated, in maintenance, being removed or report an error">79</validValue>
+      <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool has too few chunks of the tier that are not excluded and stand far enough apart, whatever their space and state">80</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -935,6 +941,7 @@
       <field name="funnel" id="7" type="Funnel" description="Where it was not granted in full: chunks left after each filter"/>
       <field name="segmentsPerExtent" id="8" type="uint8" description="Segments of each extent"/>
       <field name="result" id="9" type="ResultCode" description="OK, PARTIAL, NO_SPACE, NO_DOMAIN or MALFORMED"/>
+      <field name="reason" id="12" type="Reason" presence="optional" sinceVersion="3" description="Where it was not granted in full: why, and so whether waiting helps"/>
       <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="Extent by extent, the segments of each in order">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
       </group>

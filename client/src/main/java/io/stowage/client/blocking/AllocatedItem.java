@@ -1,7 +1,9 @@
 package io.stowage.client.blocking;
 
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,16 +14,39 @@ import java.util.List;
  * @param segmentBytes nominal bytes of each segment.
  * @param locations    the chunks of each extent.
  * @param funnel       where it was not granted in full.
+ * @param reason       why it was not granted in full; {@link Reason#NONE} where it was, and from a server of 0.2 or older.
  */
-public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Integer>> locations, Funnel funnel) {
-    /** {@return what stands behind the result} */
-    public io.stowage.codecs.Reason reason() {
-        return io.stowage.codecs.Reason.NONE;
+public record AllocatedItem(
+        ResultCode result, long segmentBytes, List<List<Integer>> locations, Funnel funnel, Reason reason) {
+    /**
+     * One without a reason.
+     *
+     * @param result       of the item.
+     * @param segmentBytes nominal bytes of each segment.
+     * @param locations    the chunks of each extent.
+     * @param funnel       where it was not granted in full.
+     */
+    public AllocatedItem(
+            final ResultCode result, final long segmentBytes, final List<List<Integer>> locations, final Funnel funnel) {
+        this(result, segmentBytes, locations, funnel, Reason.NONE);
     }
 
-    /** {@return whether the same request may be granted in a while} */
+    /**
+     * Whether what is missing will be granted without anybody doing anything; a report hastens that.
+     *
+     * <p>Where the server tells no reason this is a guess: chunks are not healthy, and none of the others lacks space. Those may be lost for good,
+     * so do not wait for ever then.
+     *
+     * @return true if the same request should be sent again in a while.
+     */
     public boolean waitingHelps() {
-        return funnel.healthy() < funnel.inUse();
+        if (result == ResultCode.BUSY || reason == Reason.LIMIT_REACHED) {
+            return true;
+        }
+        if (reason != Reason.NONE) {
+            return Refusals.passes(reason);
+        }
+        return funnel.healthy() < funnel.inUse() && funnel.space() == funnel.tier() && funnel.spread() == 0;
     }
 
     /**
@@ -38,6 +63,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
             final Funnel funnel = ReplyRows.funnel(items.funnel());
             final int perExtent = Math.max(1, items.segmentsPerExtent());
             final ResultCode result = items.result();
+            final Reason reason = items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason();
             final List<List<Integer>> locations = new ArrayList<>();
             List<Integer> extent = new ArrayList<>();
             for (final var chunks = items.chunks(); chunks.hasNext(); ) {
@@ -47,7 +73,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
                     extent = new ArrayList<>();
                 }
             }
-            all.add(new AllocatedItem(result, segmentBytes, List.copyOf(locations), funnel));
+            all.add(new AllocatedItem(result, segmentBytes, List.copyOf(locations), funnel, reason));
         }
         return List.copyOf(all);
     }

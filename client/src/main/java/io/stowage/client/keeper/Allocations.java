@@ -6,6 +6,8 @@ import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
@@ -27,7 +29,20 @@ final class Allocations {
     /** A report frees what thin extents do not use; more often than this it is only a load. */
     private static final long REPORT_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Wish(long id, ExtentKind kind, CompletableFuture<Extent> result) {}
+    /** For so long a refusal is not believed that may pass, though the server cannot tell. */
+    private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final class Wish {
+        final long id;
+        final ExtentKind kind;
+        final CompletableFuture<Extent> result = new CompletableFuture<>();
+        @Nullable Long doubtedSinceNs;
+
+        Wish(final long id, final ExtentKind kind) {
+            this.id = id;
+            this.kind = kind;
+        }
+    }
 
     private final Books books;
     private final ChunkMap chunks;
@@ -44,6 +59,9 @@ final class Allocations {
     private @Nullable Long reportedAtNs;
     private long nowNs;
 
+    /** When a reply was last found lost. */
+    private @Nullable Long lostAtNs;
+
     Allocations(final Books books, final ChunkMap chunks) {
         this.books = books;
         this.chunks = chunks;
@@ -54,7 +72,7 @@ final class Allocations {
         if (known != null && !known.result.isDone()) {
             return known.result;
         }
-        final Wish wish = new Wish(id, kind, new CompletableFuture<>());
+        final Wish wish = new Wish(id, kind);
         if (stopped == null) {
             wishes.put(id, wish);
             due.add(wish, timeNs);
@@ -147,8 +165,9 @@ final class Allocations {
         }
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            isReportWanted |= item.waitingHelps();
-            refuse(wish, item.waitingHelps(), item.result(), item.reason(), 0, 0);
+            final boolean waits = isWorthWaiting(wish, item);
+            isReportWanted |= waits;
+            refuse(wish, waits, item.result(), item.reason(), 0, 0);
             return ReserveAction.ABANDON;
         }
         final List<Segment> segments = item.locations().getFirst().stream()
@@ -162,6 +181,26 @@ final class Allocations {
         }
         askAgain(wish, 0);
         return ReserveAction.ACCEPT;
+    }
+
+    /** A server of 0.2 tells no reason, and none knows which of its grants got lost on the way: a report frees those. */
+    private boolean isWorthWaiting(final Wish wish, final AllocatedItem item) {
+        final boolean isTold = item.reason() != Reason.NONE;
+        if (isTold && item.waitingHelps()) {
+            return true;
+        }
+        final boolean lacksSpace = item.result() == ResultCode.NO_SPACE;
+        if (lacksSpace && lostAtNs != null && nowNs - lostAtNs < DOUBT_NS) {
+            return true;
+        }
+        final boolean isThin = SpaceClass.provision(wish.kind.spaceClass()) == Provision.THIN;
+        if (isTold || !(item.waitingHelps() || (lacksSpace && isThin))) {
+            return false;
+        }
+        if (wish.doubtedSinceNs == null) {
+            wish.doubtedSinceNs = nowNs;
+        }
+        return nowNs - wish.doubtedSinceNs < DOUBT_NS;
     }
 
     void onRefused(
@@ -178,7 +217,11 @@ final class Allocations {
 
     /** What the first try may have reserved is free after the next report. */
     void onUnknown(final long correlationId) {
-        askAgain(asked.remove(correlationId), 0);
+        final Wish wish = asked.remove(correlationId);
+        if (wish != null) {
+            lostAtNs = nowNs;
+            askAgain(wish, 0);
+        }
     }
 
     private static boolean isPassing(final ResultCode result) {

@@ -2,9 +2,11 @@ package io.stowage.engine.space;
 
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
+import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.table.RowTable;
 
 /**
  * Reservations for new segments: locations and space granted together.
@@ -41,6 +43,7 @@ public final class AllocationCommands {
     private void grant(final CommandContext command, final ReserveForAllocationDecoder.ItemsDecoder items) {
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         final ReserveForAllocationReplyEncoder.ItemsEncoder granted = reply.itemsCount(items.count());
+        item.begin(command.header().role() == Role.EXTENT_MANAGER ? steps.em() : RowTable.NONE, command.timestampMs());
         int segmentsLeft = Limits.MAX_SEGMENTS_PER_REQUEST;
         while (items.hasNext()) {
             item.decode(items.next(), segmentsLeft, command.timestampMs());

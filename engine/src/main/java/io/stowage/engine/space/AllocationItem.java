@@ -6,6 +6,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FormerLimit;
@@ -15,6 +16,7 @@ import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
+import io.stowage.engine.placement.RefusalReason;
 import io.stowage.engine.placement.Speculation;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
@@ -39,6 +41,8 @@ public final class AllocationItem extends ReservationItem {
     private final RebuildHeadroom headroom;
     private final FormerLimit former;
     private final Speculation speculation;
+    private final RefusalReason refusal;
+    private Reason outlook = Reason.NONE;
     private int extents;
     private int segmentsPerExtent;
     private int spaceClass;
@@ -67,10 +71,21 @@ public final class AllocationItem extends ReservationItem {
         former = candidates.former();
         this.speculation = speculation;
         limit = headroom;
+        refusal = new RefusalReason(tables, candidates);
+    }
+
+    /**
+     * Starts a command.
+     *
+     * @param reporter row of the extent manager, if it asks by itself; else {@link RowTable#NONE}.
+     */
+    void begin(final int reporter, final long timestampMs) {
+        refusal.begin(reporter, timestampMs);
     }
 
     void decode(final ReserveForAllocationDecoder.ItemsDecoder item, final int segmentsLeft, final long timestampMs) {
         clear();
+        outlook = Reason.NONE;
         final long wantedExtents = item.extents();
         final long wantedBytes = item.segmentBytes();
         final int preferId = (int) item.prefer();
@@ -169,6 +184,8 @@ public final class AllocationItem extends ReservationItem {
         for (int extent = 0; extent < extents; extent++) {
             if (!grantExtent()) {
                 if (partial && grant.size() > 0) {
+                    refusal.forget();
+                    findReason(1);
                     cutShort();
                     break;
                 }
@@ -177,12 +194,24 @@ public final class AllocationItem extends ReservationItem {
                 if (isFormer && leavesHeadroom) {
                     former.takeBack();
                 }
+                findReason(partial ? 1 : extents);
                 return;
             }
         }
+        refusal.forget();
         if (!isFormer && leavesHeadroom) {
             // Not of temporary replicas, which go again.
             grant.note(widths, request.width());
+        }
+    }
+
+    /** The header of a reply keeps the reason that released versions gave, unless waiting helps and the level is new enough. */
+    private void findReason(final int wantedExtents) {
+        if (result() != ResultCode.BUSY) {
+            outlook = refusal.of(request, wantedExtents);
+            if (Refusals.passes(outlook) && cluster.level() >= RulesLevel.V0_3) {
+                reason(outlook);
+            }
         }
     }
 
@@ -247,12 +276,17 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
+    @Override
+    Reason tracedReason() {
+        return Refusals.passes(outlook) ? outlook : reason();
+    }
+
     void encode(final ReserveForAllocationReplyEncoder.ItemsEncoder target) {
         final PlacedSegments segments = grant.segments();
         final int granted = grant.size();
         target.segmentBytes(segmentBytes).extents(segmentsPerExtent == 0 ? 0 : granted / segmentsPerExtent);
         funnel.encode(target.funnel());
-        target.segmentsPerExtent((short) Math.min(segmentsPerExtent, 254)).result(result());
+        target.segmentsPerExtent((short) Math.min(segmentsPerExtent, 254)).result(result()).reason(outlook == Reason.NONE ? reason() : outlook);
         final ReserveForAllocationReplyEncoder.ItemsEncoder.ChunksEncoder encoded = target.chunksCount(granted);
         for (int i = 0; i < granted; i++) {
             encoded.next().chunk(placement.id(segments.position(i)));

@@ -73,7 +73,11 @@ abstract class ReservationItem {
 
     /** The item is decided: tells whoever traces the placement. */
     final void decided() {
-        placement.endItem(result, reason, expected, found);
+        placement.endItem(result, tracedReason(), expected, found);
+    }
+
+    Reason tracedReason() {
+        return reason;
     }
 
     final boolean isGranted() {
@@ -91,6 +95,11 @@ abstract class ReservationItem {
 
     final Reason reason() {
         return reason;
+    }
+
+    /** Another reason for the same result. */
+    final void reason(final Reason why) {
+        reason = why;
     }
 
     final long expected() {

@@ -99,6 +99,27 @@ public final class SpaceLimits {
         return room;
     }
 
+    /** The same {@link #room}, were so many bytes less allocated, prioritized and nominal. */
+    public long roomWithout(
+            final int chunk,
+            final int spaceClass,
+            final boolean protects,
+            final long allocatedBytes,
+            final long prioritizedBytes,
+            final long nominalBytes) {
+        final int tier = SpaceClass.tier(spaceClass);
+        final long allocated = space.allocated(chunk, tier) - allocatedBytes;
+        long room = limit(chunk, tier, protects) - allocated;
+        if (SpaceClass.isThin(spaceClass) && !protects) {
+            room = Math.min(room, buffer.getLong(offset(chunk, tier) + WATERMARK) - allocated);
+            room = Math.min(room, nominalLimit(chunk, tier) - nominal(chunk, tier) + nominalBytes);
+        }
+        if (tier == SpaceClass.PERFORMANCE && SpaceClass.priority(spaceClass) == SpaceClass.PRIORITIZED) {
+            room = Math.min(room, prioritizedRoom(chunk) + prioritizedBytes);
+        }
+        return room;
+    }
+
     /**
      * How much more fits, whatever its class and purpose, while the chunk stays below the high-water mark.
      *

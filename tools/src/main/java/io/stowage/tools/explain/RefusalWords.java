@@ -29,6 +29,7 @@ final class RefusalWords {
         final Asked asked = item.asked();
         return switch (item.reason()) {
             case REBUILD_HEADROOM -> headroom(item);
+            case CHUNKS_SILENT, SPACE_UNSETTLED -> passing(explanation, item);
             case SOURCES_SILENT, SOURCES_LOST -> tooFewSources(item);
             case UNKNOWN_POOL ->
                 List.of("there is no pool " + asked.pool() + "; the pools are " + Words.list(explanation.pools()));
@@ -71,6 +72,13 @@ final class RefusalWords {
                     default -> missing(explanation, item);
                 };
         };
+    }
+
+    /** Only the rebuild headroom has figures. */
+    private static List<String> passing(final Explanation explanation, final Item item) {
+        final List<String> lines = new ArrayList<>(item.found() > 0 ? headroom(item) : missing(explanation, item));
+        lines.add(ResultText.of(item.result(), item.reason(), 0, 0));
+        return lines;
     }
 
     private static List<String> tooFewSources(final Item item) {

@@ -5,6 +5,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.explain.Explanation;
@@ -55,8 +56,11 @@ final class WaysOut {
         return new WaysOut(explanation, number, trial).all();
     }
 
-    /** Whether an item lacks something that could be had. */
+    /** Whether an item lacks something that could be had, and does not come by itself. */
     static boolean mayHelp(final Item item) {
+        if (Refusals.passes(item.reason())) {
+            return false;
+        }
         return item.result() == ResultCode.NO_SLOT
                 || item.result() == ResultCode.NO_SPACE
                 || item.result() == ResultCode.NO_DOMAIN

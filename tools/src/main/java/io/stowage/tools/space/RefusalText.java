@@ -9,6 +9,7 @@ import io.stowage.client.blocking.Outcome;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.WorstLoss;
@@ -43,6 +44,9 @@ record RefusalText(
         final String tellsMore = outcome.position() > 0
                 ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
                 : "";
+        if (Refusals.passes(item.reason())) {
+            return item.result() + ": " + ResultText.of(item.result(), item.reason(), 0, 0) + tellsMore;
+        }
         if (outcome.reason() == Reason.REBUILD_HEADROOM) {
             return item.result() + ": " + Text.bytes(outcome.found()) + " are needed for an extent, and "
                     + Text.bytes(outcome.expected()) + " are left for new data"
