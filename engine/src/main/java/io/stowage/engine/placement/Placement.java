@@ -5,6 +5,9 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.candidate.ChunkFilter;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.RulesLevel;
@@ -32,6 +35,7 @@ public final class Placement {
     private static final int GROUPS = PlacementTrace.GROUP_TIGHT + 1;
     private static final int NO_GROUP = -1;
 
+    private final ChunkTable chunks;
     private final ConfigTable config;
     private final SpaceLimits limits;
     private final CandidateIndex index;
@@ -57,6 +61,7 @@ public final class Placement {
 
     public Placement(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
+        chunks = tables.chunks;
         config = tables.config;
         limits = tables.limits;
         this.index = index;
@@ -166,6 +171,9 @@ public final class Placement {
             exhausted = 0;
         }
         final int scope = allowed.scope(spread, choice.preferred());
+        if (request.renews() && isRenewedInPlace(scope)) {
+            return chosen(choice.hasSlot(choice.preferred()) ? order.position(choice.preferred()) : RowTable.NONE);
+        }
         int position = nextCritical();
         if (position == RowTable.NONE) {
             position = nextPreferred(scope);
@@ -177,10 +185,58 @@ public final class Placement {
         if (position == RowTable.NONE && isFormerPlaceFeasible()) {
             position = order.position(request.formerPlace());
         }
+        return chosen(position);
+    }
+
+    private int chosen(final int position) {
         final int chosen = position == RowTable.NONE ? RowTable.NONE : order.chunk(position);
         choice.chosen(chosen);
         lastPosition = position;
         return chosen;
+    }
+
+    /** Whether the segment goes to the preferred chunk, now or when that has a slot. */
+    private boolean isRenewedInPlace(final int scope) {
+        final int chunk = choice.preferred();
+        return chunk != RowTable.NONE
+                && takes(chunk)
+                && (request.waitsForPreferred() || !request.takesSlot() || index.slots().of(chunk) > 0)
+                && isBestSpread(chunk, scope);
+    }
+
+    private boolean takes(final int chunk) {
+        final int tier = SpaceClass.tier(request.spaceClass());
+        return ChunkFilter.beforeSpace(chunks, chunk, request.pool(), tier) == ChunkFilter.NONE && isFeasible(chunk);
+    }
+
+    /** Whether no chunk that could take the segment stands in a better step of the spread. */
+    private boolean isBestSpread(final int chunk, final int scope) {
+        if (request.preferredZone() != RowTable.NONE) {
+            allowed.confine(scope);
+        }
+        spread.first(whole);
+        do {
+            if (region.contains(order.position(chunk))) {
+                trace.onStep(scope, groupOf(chunk), spread.level(), 1);
+                return true;
+            }
+            for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
+                if (takes(order.chunk(at))) {
+                    return false;
+                }
+            }
+        } while (spread.next(whole, lowestLevel));
+        return scope != PlacementTrace.SCOPE_POOL && isBestSpread(chunk, PlacementTrace.SCOPE_POOL);
+    }
+
+    private int groupOf(final int chunk) {
+        final int position = order.position(chunk);
+        if (index.views().contains(CandidateView.view(request.limitedClass(), request.protects(), true), position)) {
+            return PlacementTrace.GROUP_BELOW_HIGH_WATER;
+        }
+        return index.views().contains(CandidateView.view(request.limitedClass(), request.protects(), false), position)
+                ? PlacementTrace.GROUP_AMPLE
+                : PlacementTrace.GROUP_TIGHT;
     }
 
     private int nextPreferred(final int scope) {

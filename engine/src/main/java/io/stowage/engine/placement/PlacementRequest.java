@@ -24,6 +24,8 @@ public final class PlacementRequest {
     private boolean protects;
     private boolean strictSpread;
     private boolean takesSlot;
+    private boolean renews;
+    private boolean waitsForPreferred;
 
     /** Creates a request that asks for nothing. */
     public PlacementRequest() {}
@@ -49,6 +51,7 @@ public final class PlacementRequest {
         protects = protecting;
         strictSpread = strict;
         takesSlot = false;
+        renews = false;
         preferred = RowTable.NONE;
         preferredZone = RowTable.NONE;
         formerPlace = RowTable.NONE;
@@ -68,6 +71,24 @@ public final class PlacementRequest {
 
     boolean takesSlot() {
         return takesSlot;
+    }
+
+    /**
+     * The segment is renewed where it stands: the preferred chunk gets it whatever its load, unless another one spreads the extent better.
+     *
+     * @param waits for a slot there, rather than go elsewhere.
+     */
+    public void renew(final boolean waits) {
+        renews = true;
+        waitsForPreferred = waits;
+    }
+
+    boolean renews() {
+        return renews;
+    }
+
+    boolean waitsForPreferred() {
+        return waitsForPreferred;
     }
 
     /** Changes the pool. */

@@ -159,6 +159,9 @@ public final class RepositionItem extends ReservationItem {
         readCount = Math.min(neededCount, sourceCount);
         decodeExcluded(item.exclude(), replace);
         prefer(preferId);
+        if (!isMove && cluster.level() >= RulesLevel.V0_3) {
+            request.renew(redundancyLeft > 0);
+        }
     }
 
     private void decodeSources(final ReserveForRepositionDecoder.ItemsDecoder.SourcesDecoder each, final int replace) {

@@ -25,8 +25,18 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
 
     /** The chunks among which chance and {@link LoadRules load} decide. */
     public List<Chunk> candidates(final List<Chunk> feasible) {
+        if (isRenewedInPlace(feasible)) {
+            return List.of(cluster.chunk(request.preferredChunk()));
+        }
         final List<Chunk> best = best(feasible);
         return mustTakePreferred(best) ? List.of(cluster.chunk(request.preferredChunk())) : roomiest(best);
+    }
+
+    /** Before all steps: a rebuilt segment goes to the chunk that it prefers, however full, unless another one is better by zone or spread. */
+    public boolean isRenewedInPlace(final List<Chunk> feasible) {
+        return request.isReposition()
+                && request.protects()
+                && spread(inPreferredZone(feasible)).stream().anyMatch(chunk -> chunk.id() == request.preferredChunk());
     }
 
     /** The best by room, then zone, then spread. */

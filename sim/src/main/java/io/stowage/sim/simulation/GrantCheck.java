@@ -240,10 +240,14 @@ final class GrantCheck {
                         "chunk " + chunk + " was given back what it lost, though " + PreferenceCheck.ids(feasible)
                                 + " could take it: " + wanted);
             }
+            final PreferenceRules preferences = new PreferenceRules(cluster, asked, placed);
             // A copy takes what has a slot.
-            if (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull)) {
-                new PreferenceCheck(new PreferenceRules(cluster, asked, placed), wanted)
-                        .check(critical.among(feasible, placed, chosen), chosen);
+            if (preferences.isRenewedInPlace(feasible) && !isFull(wanted.prefer())) {
+                if (chunk != wanted.prefer()) {
+                    throw granted(chunk, locations, "it could be renewed in its place", wanted);
+                }
+            } else if (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull)) {
+                new PreferenceCheck(preferences, wanted).check(critical.among(feasible, placed, chosen), chosen);
             }
             model.reserve(em, version, key, wanted.isRx() ? Amount.rx(1, bytes) : Amount.of(1, bytes));
             cluster = cluster(chunks);

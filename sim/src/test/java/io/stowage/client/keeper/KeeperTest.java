@@ -5,6 +5,7 @@ import static io.stowage.client.keeper.Store.LOST_AFTER_MS;
 import static io.stowage.client.keeper.Store.MIB;
 import static io.stowage.client.keeper.Store.REPLICAS;
 import static io.stowage.client.keeper.Store.THICK;
+import static io.stowage.client.keeper.Store.THIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -24,6 +25,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.stowage.codecs.Reason;
+import java.util.stream.Stream;
 
 /** What the keeper does by itself, against the real engine. */
 class KeeperTest {
@@ -92,6 +97,34 @@ class KeeperTest {
 
         assertThat(store.extent(extent.id()).segments()).isEqualTo(extent.segments());
         store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
+    }
+
+    @Test
+    void shouldRenewInPlaceWhereTheDisksAreFourFifthsFullAndSlotsAreScarce() {
+        store.server.require(store.server.configure(store.operator, ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1));
+        final List<Extent> extents = store.fill(93, ExtentKind.replicas(THICK, 4 * MIB, 3));
+        final Disk disk = store.disks.of(1);
+
+        disk.isUp = false;
+        store.table.extentsOn(1).stream().limit(4).toList().forEach(extent -> store.write(extent.id()));
+        disk.isUp = true;
+        store.awaitOrder();
+
+        assertThat(store.disks.copies).hasSize(4);
+        assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shouldWaitForASlotInPlaceUnlessTheLastSegmentIsAtStake(final int replicas) {
+        store.server.require(store.server.configure(store.operator, ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1));
+        store.fill(30, ExtentKind.replicas(THICK, MIB, replicas));
+
+        store.disks.of(1).files.clear();
+        store.awaitOrder();
+
+        assertThat(store.disks.copies.stream().allMatch(copy -> copy.destination().id() == 1))
+                .isEqualTo(replicas > 2);
     }
 
     @Test
@@ -372,6 +405,51 @@ class KeeperTest {
         assertThat(extent.exceptionNow())
                 .isInstanceOfSatisfying(
                         StowageException.class, why -> assertThat(why.result()).isEqualTo(ResultCode.NO_SPACE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGrantABurstOfThinExtentsThatIsLargerThanTheDisks(final boolean isServerOld) {
+        store.tellsNoReason = isServerOld;
+
+        final List<CompletableFuture<Extent>> burst = Stream.generate(
+                        () -> store.allocate(ExtentKind.replicas(THIN, 10 * MIB, 3)))
+                .limit(100)
+                .toList();
+        store.pass(25_000);
+
+        assertThat(burst).allSatisfy(extent -> assertThat(extent).isCompleted());
+    }
+
+    @Test
+    void shouldFailOnceThinExtentsTurnOutToFillThePool() {
+        final ExtentKind kind = ExtentKind.replicas(THIN, 60 * MIB, 3);
+        store.fill(7, kind);
+        final CompletableFuture<Extent> extent = store.allocate(kind);
+        store.pass(500);
+        assertThat(extent).isNotDone();
+
+        store.thinUsedBytes = 180 * MIB;
+        store.pass(5_000);
+
+        assertThat(extent.exceptionNow())
+                .isInstanceOfSatisfying(
+                        StowageException.class, why -> assertThat(why.reason()).isEqualTo(Reason.CHUNKS_FULL));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFailInAFullThinPoolThoughAChunkIsSilent(final boolean isServerOld) {
+        store.tellsNoReason = isServerOld;
+        store.thinUsedBytes = 180 * MIB;
+        store.pass(2_000);
+        store.disks.of(1).isUp = false;
+        store.pass(20_000);
+
+        final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THIN, MIB, 3));
+        store.pass(isServerOld ? 32_000 : 1_000);
+
+        assertThat(extent).isCompletedExceptionally();
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -46,6 +48,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     static final long MIB = 1 << 20;
     static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    static final int THIN = SpaceClass.of(Tier.CAPACITY, Provision.THIN, Priority.NORMAL);
     static final ExtentKind REPLICAS = ExtentKind.replicas(THICK, MIB, 3);
     static final long LOST_AFTER_MS = 60_000;
     static final long COMPARE_MS = 120_000;
@@ -59,6 +62,13 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     final List<String> errors = new ArrayList<>();
     final List<Chunk> heard = new ArrayList<>();
     final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
+
+    /** What each disk measures of its thin segments. */
+    long thinUsedBytes;
+
+    /** Replies to reservations come as from a server of 0.2. */
+    boolean tellsNoReason;
+
     MemoryTable table = new MemoryTable();
     LocalEngine server;
     Keeper keeper;
@@ -130,7 +140,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     private void keepAlive(final int port, final Disk disk) {
         if (disk.isUp && fences.containsKey(port)) {
             final KeepAliveWriter keepAlive = server.keepAlive(operator.actFor(disk.chunk), fences.get(port));
-            keepAlive.tier(Tier.CAPACITY, DISK_BYTES);
+            keepAlive.tier(Tier.CAPACITY, DISK_BYTES).thinUsedNormal(thinUsedBytes);
             if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
                 fences.put(port, server.fence());
             }
@@ -205,7 +215,13 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (sessionId == session) {
-            toClient.add(copyOf(buffer, offset, length));
+            final UnsafeBuffer frame = copyOf(buffer, offset, length);
+            if (tellsNoReason
+                    && new MessageHeaderDecoder().wrap(frame, 0).templateId()
+                            == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+                new MessageHeaderEncoder().wrap(frame, 0).version(2);
+            }
+            toClient.add(frame);
         }
     }
 

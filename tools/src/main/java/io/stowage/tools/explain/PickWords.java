@@ -2,6 +2,7 @@ package io.stowage.tools.explain;
 
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.RepositionKind;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
@@ -99,6 +100,9 @@ final class PickWords {
         final Candidate chosen = segment.chosen();
         if (chosen == null) {
             return "";
+        }
+        if (segment.isPreferred() && explanation.reposition() == RepositionKind.RECOVER) {
+            return "the preferred chunk, where it is renewed";
         }
         if (segment.isPreferred()) {
             return "the preferred chunk, not loaded beyond "
