@@ -104,6 +104,12 @@ public:
         CHUNK_ELSEWHERE = static_cast<std::uint16_t>(72),
         SOURCES_SILENT = static_cast<std::uint16_t>(73),
         SOURCES_LOST = static_cast<std::uint16_t>(74),
+        CHUNKS_SILENT = static_cast<std::uint16_t>(75),
+        SPACE_UNSETTLED = static_cast<std::uint16_t>(76),
+        CHUNKS_FULL = static_cast<std::uint16_t>(77),
+        OVERSUBSCRIBED = static_cast<std::uint16_t>(78),
+        CHUNKS_UNUSABLE = static_cast<std::uint16_t>(79),
+        TOO_FEW_DOMAINS = static_cast<std::uint16_t>(80),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -186,6 +192,12 @@ public:
             case static_cast<std::uint16_t>(72): return CHUNK_ELSEWHERE;
             case static_cast<std::uint16_t>(73): return SOURCES_SILENT;
             case static_cast<std::uint16_t>(74): return SOURCES_LOST;
+            case static_cast<std::uint16_t>(75): return CHUNKS_SILENT;
+            case static_cast<std::uint16_t>(76): return SPACE_UNSETTLED;
+            case static_cast<std::uint16_t>(77): return CHUNKS_FULL;
+            case static_cast<std::uint16_t>(78): return OVERSUBSCRIBED;
+            case static_cast<std::uint16_t>(79): return CHUNKS_UNUSABLE;
+            case static_cast<std::uint16_t>(80): return TOO_FEW_DOMAINS;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -270,6 +282,12 @@ public:
             case CHUNK_ELSEWHERE: return "CHUNK_ELSEWHERE";
             case SOURCES_SILENT: return "SOURCES_SILENT";
             case SOURCES_LOST: return "SOURCES_LOST";
+            case CHUNKS_SILENT: return "CHUNKS_SILENT";
+            case SPACE_UNSETTLED: return "SPACE_UNSETTLED";
+            case CHUNKS_FULL: return "CHUNKS_FULL";
+            case OVERSUBSCRIBED: return "OVERSUBSCRIBED";
+            case CHUNKS_UNUSABLE: return "CHUNKS_UNUSABLE";
+            case TOO_FEW_DOMAINS: return "TOO_FEW_DOMAINS";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }
