@@ -175,8 +175,10 @@ public final class ResultText {
                 "chunk " + found
                         + " is preferred, and excluded or replaced by the same item; take it out of one of the two";
             case REBUILD_HEADROOM ->
-                (found == 0 ? "too little is left for new data" : expected + " bytes are left for new data and " + found
-                        + " were asked for") + ": the rest stays free, so that what is lost can be rebuilt;"
+                (found == 0
+                                ? "too little is left for new data"
+                                : expected + " bytes are left for new data and " + found + " were asked for")
+                        + ": the rest stays free, so that what is lost can be rebuilt;"
                         + " free or add space, or lower REBUILD_HEADROOM";
             case CHUNKS_SILENT -> "it fits once silent or starting chunks keep alive; wait, and ask again";
             case SPACE_UNSETTLED ->

@@ -94,6 +94,11 @@ class ClusterCommandsTest {
         assertThat(loss.get("lossRebuiltBytes").longValue()).isZero();
         assertThat(loss.get("lossDomain").stringValue()).isEqualTo("CHUNK");
 
+        // when, then: thin reservations fill the chunks only until they are reported
+        final String[] thin = {"alloc", "--replicas", "3", "--thin", "--segment-size", "500GiB"};
+        server.run(thin).text();
+        assertThat(server.run(thin).err()).contains("wait for the next report").doesNotContain("add ");
+
         // when: nothing is kept any more
         server.run("config", "set", "REBUILD_HEADROOM", "none").text();
         assertThat(server.run("config", "show").text()).containsPattern("REBUILD_HEADROOM +NONE +changed +NONE +RACK");

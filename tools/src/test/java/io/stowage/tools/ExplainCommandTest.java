@@ -247,6 +247,19 @@ class ExplainCommandTest {
     }
 
     @Test
+    void shouldSayWaitWhereThinReservationsFillTheChunks() throws IOException {
+        final String burst = small()
+                + reserve(1, item(4, 3, 16, "").replace("THICK", "THIN"))
+                + reserve(1, item(3, 1, 16, "").replace("THICK", "THIN"));
+
+        for (final String rules : List.of("", TODAY)) {
+            assertThat(explain(rules + burst).text().replaceAll("\\s+", " "))
+                    .contains("SPACE_UNSETTLED", "wait for the next report")
+                    .doesNotContain("adding", "add space", "none of what can be tried");
+        }
+    }
+
+    @Test
     void shouldTellWhatStaysFreeForRebuilds() throws IOException {
         final String before = cluster(4, GIB) + set("REBUILD_HEADROOM", 4) + reserve(1, item(1, 23, 256, ""));
         final String refused = before + reserve(2, item(1, 1, 256, ""));

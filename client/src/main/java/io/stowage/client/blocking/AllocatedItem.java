@@ -27,7 +27,10 @@ public record AllocatedItem(
      * @param funnel       where it was not granted in full.
      */
     public AllocatedItem(
-            final ResultCode result, final long segmentBytes, final List<List<Integer>> locations, final Funnel funnel) {
+            final ResultCode result,
+            final long segmentBytes,
+            final List<List<Integer>> locations,
+            final Funnel funnel) {
         this(result, segmentBytes, locations, funnel, Reason.NONE);
     }
 

@@ -36,7 +36,9 @@ final class Allocations {
         final long id;
         final ExtentKind kind;
         final CompletableFuture<Extent> result = new CompletableFuture<>();
-        @Nullable Long doubtedSinceNs;
+
+        @Nullable
+        Long doubtedSinceNs;
 
         Wish(final long id, final ExtentKind kind) {
             this.id = id;

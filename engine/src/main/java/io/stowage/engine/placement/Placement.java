@@ -4,14 +4,14 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
-import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.candidate.ChunkFilter;
+import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -200,7 +200,9 @@ public final class Placement {
         final int chunk = choice.preferred();
         return chunk != RowTable.NONE
                 && takes(chunk)
-                && (request.waitsForPreferred() || !request.takesSlot() || index.slots().of(chunk) > 0)
+                && (request.waitsForPreferred()
+                        || !request.takesSlot()
+                        || index.slots().of(chunk) > 0)
                 && isBestSpread(chunk, scope);
     }
 

@@ -286,7 +286,9 @@ public final class AllocationItem extends ReservationItem {
         final int granted = grant.size();
         target.segmentBytes(segmentBytes).extents(segmentsPerExtent == 0 ? 0 : granted / segmentsPerExtent);
         funnel.encode(target.funnel());
-        target.segmentsPerExtent((short) Math.min(segmentsPerExtent, 254)).result(result()).reason(outlook == Reason.NONE ? reason() : outlook);
+        target.segmentsPerExtent((short) Math.min(segmentsPerExtent, 254))
+                .result(result())
+                .reason(outlook == Reason.NONE ? reason() : outlook);
         final ReserveForAllocationReplyEncoder.ItemsEncoder.ChunksEncoder encoded = target.chunksCount(granted);
         for (int i = 0; i < granted; i++) {
             encoded.next().chunk(placement.id(segments.position(i)));

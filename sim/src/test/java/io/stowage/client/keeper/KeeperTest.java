@@ -16,6 +16,7 @@ import io.stowage.client.keeper.MemoryDisks.Name;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
 import java.io.IOException;
@@ -23,12 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.stowage.codecs.Reason;
-import java.util.stream.Stream;
 
 /** What the keeper does by itself, against the real engine. */
 class KeeperTest {
@@ -123,7 +123,8 @@ class KeeperTest {
         store.disks.of(1).files.clear();
         store.awaitOrder();
 
-        assertThat(store.disks.copies.stream().allMatch(copy -> copy.destination().id() == 1))
+        assertThat(store.disks.copies.stream()
+                        .allMatch(copy -> copy.destination().id() == 1))
                 .isEqualTo(replicas > 2);
     }
 
@@ -450,6 +451,18 @@ class KeeperTest {
         store.pass(isServerOld ? 32_000 : 1_000);
 
         assertThat(extent).isCompletedExceptionally();
+    }
+
+    @Test
+    void shouldNotTakeALostGrantForAFullPool() {
+        store.pass(5_000);
+        final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THICK, 150 * MIB, 5));
+        store.pass(200);
+        store.loseReplies();
+
+        store.pass(10_000);
+
+        assertThat(extent).isCompleted();
     }
 
     @Test

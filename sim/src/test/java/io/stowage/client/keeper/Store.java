@@ -14,10 +14,10 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
@@ -192,6 +192,11 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             server.closeSession(session++);
             protocol.onDisconnected();
         }
+    }
+
+    void loseReplies() {
+        assertThat(toClient).isNotEmpty();
+        toClient.clear();
     }
 
     void connect() {

@@ -2,7 +2,6 @@ package io.stowage.tools.explain;
 
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
-import io.stowage.codecs.RepositionKind;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
