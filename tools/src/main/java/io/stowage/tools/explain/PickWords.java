@@ -100,6 +100,9 @@ final class PickWords {
         if (chosen == null) {
             return "";
         }
+        if (segment.isPreferred() && explanation.reposition() == RepositionKind.RECOVER) {
+            return "the preferred chunk, where it is renewed";
+        }
         if (segment.isPreferred()) {
             return "the preferred chunk, not loaded beyond "
                     + Words.share(explanation.rules().localityPpm());
