@@ -13,6 +13,7 @@ public final class AsyncConnect implements AutoCloseable {
     private final SessionContext context;
     private final CommandIdentity identity;
     private final boolean closesContext;
+    private final RestartProbe restartProbe = new RestartProbe();
     private final TransportConnect connect;
 
     AsyncConnect(
@@ -52,12 +53,31 @@ public final class AsyncConnect implements AutoCloseable {
         }
         context.pollAeron();
         try {
-            final Transport transport = connect.poll();
+            final Transport transport = step();
             return transport == null ? null : new StowageClient(context, identity, transport, closesContext);
         } catch (final StowageException failure) {
             releaseContext();
             throw failure;
         }
+    }
+
+    /** Whatever fails because the Aeron client is closed is told as that. */
+    private @Nullable Transport step() {
+        restartProbe.onRequest();
+        if (restartProbe.takeTurn(context.nanoClock().nanoTime())) {
+            context.leaveReplacedDriver();
+        }
+        try {
+            if (!context.isAeronClosed()) {
+                return connect.poll();
+            }
+        } catch (final RuntimeException failure) {
+            if (!context.isAeronClosed()) {
+                throw failure;
+            }
+        }
+        CloseHelper.quietClose(connect);
+        throw new StowageException("no session on " + context.channel() + ": " + context.closedAeronText());
     }
 
     /** Gives up: closes what was opened, unless a session was handed over. Idempotent. */

@@ -58,6 +58,9 @@ final class ClusterTransport implements Transport {
 
     @Override
     public int poll(final ControlledFragmentHandler frames) {
+        if (context.isAeronClosed()) {
+            return 0;
+        }
         int work = egress.poll(session, frames);
         if (egress.takeLeaderChange()) {
             leaderChanged = true;
@@ -83,8 +86,8 @@ final class ClusterTransport implements Transport {
 
     @Override
     public @Nullable String loss() {
-        if (context.aeron().isClosed()) {
-            return "the Aeron client was closed; make a new one";
+        if (context.isAeronClosed()) {
+            return context.closedAeronText();
         }
         if (!session.isClosed()) {
             return null;

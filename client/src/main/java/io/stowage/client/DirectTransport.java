@@ -2,6 +2,7 @@ package io.stowage.client;
 
 import io.aeron.ControlledFragmentAssembler;
 import io.aeron.ExclusivePublication;
+import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
@@ -15,7 +16,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A session with a standalone server: a publication to it, and a subscription to what it answers. */
+/**
+ * A session with a standalone server: a publication to it, and a subscription to what it answers.
+ *
+ * <p>A restarted server gets the publication's frames, but does not know where to answer. So a client that waits for an answer repeats the request
+ * that opened its session. The server that has the session ignores that, however late it reads it; any other begins a handshake.
+ */
 final class DirectTransport implements Transport {
     private static final int FRAGMENT_LIMIT = 16;
     private static final int STANDALONE = -1;
@@ -26,6 +32,10 @@ final class DirectTransport implements Transport {
     private final CommandIdentity identity;
     private final ExclusivePublication publication;
     private final Subscription subscription;
+    private final Handshake handshake;
+    private final DirectBuffer connectRequest;
+    private final int replyImageId;
+    private final RestartProbe restartProbe = new RestartProbe();
     private final long sessionId;
     private final int maxCommandLength;
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onFragment);
@@ -37,19 +47,29 @@ final class DirectTransport implements Transport {
     private ControlledFragmentHandler frames = NOBODY;
     private @Nullable String loss;
 
+    /**
+     * The session that a handshake has opened.
+     *
+     * @param connectRequest the frame that began the handshake.
+     * @param replyImageId   Aeron's session id of the stream on which the server answered.
+     */
     DirectTransport(
             final SessionContext context,
             final CommandIdentity identity,
             final ExclusivePublication publication,
             final Subscription subscription,
-            final long sessionId,
-            final int maxCommandLength) {
+            final Handshake handshake,
+            final DirectBuffer connectRequest,
+            final int replyImageId) {
         this.context = context;
         this.identity = identity;
         this.publication = publication;
         this.subscription = subscription;
-        this.sessionId = sessionId;
-        this.maxCommandLength = maxCommandLength;
+        this.handshake = handshake;
+        this.connectRequest = connectRequest;
+        this.replyImageId = replyImageId;
+        sessionId = handshake.sessionId();
+        maxCommandLength = handshake.maxCommandLength();
     }
 
     @Override
@@ -69,17 +89,27 @@ final class DirectTransport implements Transport {
 
     @Override
     public long offer(final DirectBuffer frame, final int offset, final int length) {
+        restartProbe.onRequest();
+        return send(frame, offset, length);
+    }
+
+    private long send(final DirectBuffer frame, final int offset, final int length) {
         final long result = publication.offer(frame, offset, length);
-        // Not connected for the moment: after some seconds of silence Aeron says so, and connects again by itself.
-        // Whether the server's end is gone,
-        // its own stream tells.
-        if (result < 0
-                && result != OfferCode.BACK_PRESSURED
-                && result != OfferCode.ADMIN_ACTION
-                && result != OfferCode.NOT_CONNECTED) {
-            loss = "the server is gone (" + OfferCode.text(result) + ")";
+        // After some seconds of silence Aeron says "not connected", and connects again by itself. Whether the server's
+        // end is gone, its own stream tells.
+        if (result > 0
+                || result == OfferCode.BACK_PRESSURED
+                || result == OfferCode.ADMIN_ACTION
+                || result == OfferCode.NOT_CONNECTED) {
+            return result;
         }
-        return result;
+        if (result != Publication.CLOSED) {
+            loss = "the server is gone (" + OfferCode.text(result) + ")";
+            return result;
+        }
+        // To the caller CLOSED would mean that his client is, and that he must not try again.
+        loss = context.closedAeronText();
+        return OfferCode.NOT_CONNECTED;
     }
 
     @Override
@@ -93,12 +123,22 @@ final class DirectTransport implements Transport {
         keepAlive.wrapAndApplyHeader(buffer, 0, messageHeader);
         identity.writeTo(keepAlive.header(), identity.nextCorrelationId());
         keepAlive.sessionId(sessionId);
-        return offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength()) > 0;
+        return send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength()) > 0;
+    }
+
+    @Override
+    public void probe(final long nowNs) {
+        if (restartProbe.takeTurn(nowNs)) {
+            send(connectRequest, 0, connectRequest.capacity());
+            context.leaveReplacedDriver();
+        }
     }
 
     @Override
     public @Nullable String loss() {
-        if (loss == null && (subscription.hasNoImages() || context.aeron().isClosed())) {
+        if (loss == null && context.isAeronClosed()) {
+            loss = context.closedAeronText();
+        } else if (loss == null && subscription.hasNoImages()) {
             loss = "the server's end of the session is gone; check that it runs";
         }
         return loss;
@@ -111,10 +151,14 @@ final class DirectTransport implements Transport {
 
     @Override
     public void endSession() {
-        if (!context.aeron().isClosed()) {
+        end(sessionId);
+    }
+
+    private void end(final long id) {
+        if (!context.isAeronClosed()) {
             sessionClose.wrapAndApplyHeader(buffer, 0, messageHeader);
             identity.writeTo(sessionClose.header(), identity.nextCorrelationId());
-            sessionClose.sessionId(sessionId);
+            sessionClose.sessionId(id);
             publication.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + sessionClose.encodedLength());
         }
     }
@@ -127,6 +171,14 @@ final class DirectTransport implements Transport {
 
     private ControlledFragmentHandler.Action onFragment(
             final DirectBuffer frame, final int offset, final int length, final Header header) {
+        if (header.sessionId() == replyImageId) {
+            restartProbe.onHeard();
+        } else if (handshake.onFrame(frame, offset, length) != Handshake.Heard.NOTHING) {
+            // Frees the place of the handshake that the probe has begun.
+            end(handshake.sessionId());
+            loss = "the server does not know this session: it was started again, or had not heard of it for long";
+            return ControlledFragmentHandler.Action.BREAK;
+        }
         return frames.onFragment(frame, offset, length, header);
     }
 }

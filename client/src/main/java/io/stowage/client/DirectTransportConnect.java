@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a session with a standalone server: adds subscription and publication, then exchanges the words of {@link Handshake}. */
@@ -41,6 +42,7 @@ final class DirectTransportConnect implements TransportConnect {
     private boolean isAsked;
     private long patienceNs = FIRST_PATIENCE_NS;
     private long askedNs;
+    private int replyImageId;
 
     DirectTransportConnect(final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
         this.context = context;
@@ -82,7 +84,7 @@ final class DirectTransportConnect implements TransportConnect {
         }
         if (state == ConnectState.DONE && subscription != null && publication != null) {
             return new DirectTransport(
-                    context, identity, publication, subscription, handshake.sessionId(), handshake.maxCommandLength());
+                    context, identity, publication, subscription, handshake, connectRequest(), replyImageId);
         }
         if (deadline.isOverAt(nowNs)) {
             throw fail(new StowageException(timeoutText()));
@@ -151,6 +153,12 @@ final class DirectTransportConnect implements TransportConnect {
         }
     }
 
+    private DirectBuffer connectRequest() {
+        final byte[] frame = new byte[handshake.encodeConnectRequestAgain(responseStreamId, responseChannel)];
+        handshake.buffer().getBytes(0, frame);
+        return new UnsafeBuffer(frame);
+    }
+
     private void sendChallengeResponse() {
         if (offer(handshake.encodeChallengeResponse())) {
             become(ConnectState.AWAIT_SESSION_EVENT);
@@ -183,7 +191,10 @@ final class DirectTransportConnect implements TransportConnect {
                     become(ConnectState.SEND_CHALLENGE_RESPONSE);
                 }
             }
-            case OPEN -> become(ConnectState.DONE);
+            case OPEN -> {
+                replyImageId = header.sessionId();
+                become(ConnectState.DONE);
+            }
             case NOTHING, REFUSED -> {}
         }
         return ControlledFragmentHandler.Action.BREAK;

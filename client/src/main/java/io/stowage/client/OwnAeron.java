@@ -3,17 +3,35 @@ package io.stowage.client;
 import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.ClientTimeoutException;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
+import io.aeron.exceptions.DriverTimeoutException;
 import io.stowage.codecs.wire.DriverTime;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes an Aeron client where none is shared. */
+/** The Aeron client that the SDK makes where none is shared. It belongs to one run of a media driver. */
 final class OwnAeron {
-    private OwnAeron() {}
+    private final Aeron aeron;
+    private final File mark;
+    private final @Nullable Object markKey;
+    private volatile String closedText = "the Aeron client was closed";
+
+    private OwnAeron(final Aeron.Context own, final File mark, final ErrorHandler errors) {
+        this.mark = mark;
+        markKey = keyOf(mark);
+        aeron = Aeron.connect(own.subscriberErrorHandler(errors).errorHandler(error -> onError(error, errors)));
+    }
 
     /** Waits for a media driver only until the deadline; Aeron itself would wait as long as it takes a driver for alive. */
-    static Aeron connect(final SessionContext context, final @Nullable String directory, final Deadline deadline) {
-        final Aeron.Context own = new Aeron.Context().errorHandler(context.errorHandler());
+    static OwnAeron connect(final SessionContext context, final @Nullable String directory, final Deadline deadline) {
+        final Aeron.Context own = new Aeron.Context();
         if (directory != null) {
             own.aeronDirectoryName(directory);
         }
@@ -27,10 +45,53 @@ final class OwnAeron {
             context.idleStrategy().idle();
         }
         try {
-            return Aeron.connect(own.epochClock(driver));
+            return new OwnAeron(own.epochClock(driver), mark, context.errorHandler());
         } catch (final AeronException failure) {
             throw noDriver(own, text(failure));
         }
+    }
+
+    Aeron aeron() {
+        return aeron;
+    }
+
+    /** Why it is closed, once it is. */
+    String closedText() {
+        return closedText;
+    }
+
+    /** Closes it if another driver runs in its directory: Aeron would wait 10 s for the one that was killed. */
+    void leaveReplacedDriver() {
+        final Object key = keyOf(mark);
+        if (key != null && !key.equals(markKey) && !aeron.isClosed() && isRunning(mark)) {
+            closedText = "the media driver in " + mark.getParent() + " was started again";
+            aeron.close();
+        }
+    }
+
+    /** Aeron calls its own end fatal. Here it costs a session, and is told as the cause of that. */
+    private void onError(final Throwable error, final ErrorHandler errors) {
+        switch (error) {
+            case ConductorServiceTimeoutException _, ClientTimeoutException _ ->
+                closedText = "this process stood still for longer than its media driver waits";
+            case DriverTimeoutException _ ->
+                closedText = "the media driver in " + mark.getParent() + " has ended, or stands still";
+            case AgentTerminationException _ -> {}
+            default -> errors.onError(error);
+        }
+    }
+
+    /** The inode, which no other file gets while Aeron has this one mapped; null where there is no file. */
+    private static @Nullable Object keyOf(final File file) {
+        try {
+            return Files.readAttributes(file.toPath(), BasicFileAttributes.class).fileKey();
+        } catch (final IOException missing) {
+            return null;
+        }
+    }
+
+    private static boolean isRunning(final File mark) {
+        return new DriverTime(Objects.requireNonNull(mark.getParent())).isRunning();
     }
 
     private static String missing(final File directory, final File mark) {

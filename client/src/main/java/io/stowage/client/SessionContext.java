@@ -38,7 +38,7 @@ public final class SessionContext implements AutoCloseable {
     public static final long MAX_RECONNECT_DELAY_DEFAULT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private @Nullable Aeron aeron;
-    private boolean ownsAeron;
+    private @Nullable OwnAeron ownAeron;
     private @Nullable String aeronDirectoryName;
     private boolean embedsDriver;
     private boolean hasLongCommands;
@@ -537,8 +537,7 @@ public final class SessionContext implements AutoCloseable {
             aeronDirectoryName = driver.aeronDirectoryName();
         }
         try {
-            aeron = OwnAeron.connect(this, aeronDirectoryName, deadline);
-            ownsAeron = true;
+            connectAeron(deadline);
         } catch (final RuntimeException failure) {
             close();
             throw failure;
@@ -551,20 +550,44 @@ public final class SessionContext implements AutoCloseable {
      * @throws StowageException while there is no media driver, or if that Aeron was not made here.
      */
     void renewAeron() {
-        final Aeron former = aeron;
-        if (former == null || !former.isClosed()) {
+        leaveReplacedDriver();
+        if (!isAeronClosed()) {
             return;
         }
-        if (!ownsAeron) {
-            throw new StowageException("the shared Aeron client is closed; make a client with another one");
+        if (ownAeron == null) {
+            throw new StowageException(closedAeronText());
         }
-        aeron = OwnAeron.connect(this, aeronDirectoryName, Deadline.after(this, 0));
+        connectAeron(Deadline.after(this, 0));
+    }
+
+    private void connectAeron(final Deadline deadline) {
+        ownAeron = OwnAeron.connect(this, aeronDirectoryName, deadline);
+        aeron = ownAeron.aeron();
+    }
+
+    /** Closes the SDK's own Aeron client if its media driver was started again. Looks at a file. */
+    void leaveReplacedDriver() {
+        if (ownAeron != null && driver == null) {
+            ownAeron.leaveReplacedDriver();
+        }
+    }
+
+    boolean isAeronClosed() {
+        return aeron != null && aeron.isClosed();
+    }
+
+    /** Why the Aeron client is closed, and what to do if the SDK cannot replace it. */
+    String closedAeronText() {
+        return ownAeron != null
+                ? ownAeron.closedText()
+                : "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
+                        + " its own; close this client, and connect again with an open Aeron";
     }
 
     /** Lets go of Aeron, and of the media driver, if this context made them. Idempotent. */
     @Override
     public void close() {
-        CloseHelper.closeAll(errorHandler, ownsAeron ? aeron : null, driver);
+        CloseHelper.closeAll(errorHandler, ownAeron != null ? aeron : null, driver);
     }
 
     CommandIdentity newIdentity() {
@@ -598,7 +621,7 @@ public final class SessionContext implements AutoCloseable {
                 + "\n    responseChannel=" + (responseChannel == null ? "derived" : responseChannel)
                 + "\n    aeronDirectoryName="
                 + (aeronDirectoryName == null ? CommonContext.getAeronDirectoryName() : aeronDirectoryName)
-                + "\n    ownsAeron=" + ownsAeron
+                + "\n    ownsAeron=" + (ownAeron != null)
                 + "\n    role=" + role
                 + "\n    senderId=" + senderId
                 + "\n    incarnation=" + incarnation

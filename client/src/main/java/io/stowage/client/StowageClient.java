@@ -241,6 +241,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
 
     private int keepSessionAlive() {
         final long nowNs = context.nanoClock().nanoTime();
+        transport.probe(nowNs);
         if (nowNs - lastSentNs < context.keepAliveIntervalNs() || !transport.keepAlive()) {
             return 0;
         }

@@ -28,6 +28,9 @@ interface Transport extends AutoCloseable {
     /** Tells the server that the client is there; false to try again with the next poll. */
     boolean keepAlive();
 
+    /** Finds out, if that is due, whether a server that does not answer has been restarted; {@link #loss()} tells. */
+    default void probe(final long nowNs) {}
+
     /** Why this carries nothing any more, in one line; null while it does. */
     @Nullable
     String loss();

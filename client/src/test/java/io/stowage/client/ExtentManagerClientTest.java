@@ -3,6 +3,7 @@ package io.stowage.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
@@ -34,6 +35,9 @@ import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -283,6 +287,58 @@ class ExtentManagerClientTest {
         }
     }
 
+    private ExtentManagerClient.Context withOwnAeron(final SessionContext session, final ScriptedServer peer) {
+        return new ExtentManagerClient.Context()
+                .session(session.senderId(5)
+                        .incarnation(1)
+                        .idleStrategy(new Waiting(peer::poll))
+                        .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
+                        .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))))
+                .listener(new Listener());
+    }
+
+    @Test
+    void shouldLeaveAMediaDriverThatAnotherHasReplaced() throws IOException {
+        try (TestDriver first = new TestDriver();
+                ScriptedServer before = new ScriptedServer(first.aeron(), "aeron:ipc").script(this::answer);
+                ExtentManagerClient client = ExtentManagerClient.connect(
+                        withOwnAeron(new SessionContext().aeronDirectoryName(first.directory()), before))) {
+            // when: the first server says nothing more, and its driver never times out
+            final Path aside = Files.move(Path.of(first.directory()), Path.of(first.directory() + "-aside"));
+            try (TestDriver second = new TestDriver(first.directory());
+                    ScriptedServer after = new ScriptedServer(second.aeron(), "aeron:ipc").script(this::answer)) {
+                waiting.until("the client is at the second server", () -> {
+                    after.poll();
+                    client.poll();
+                    return !after.opened().isEmpty() && client.isReady();
+                });
+                assertThat(heard).anyMatch(line -> line.contains(first.directory() + " was started again"));
+            } finally {
+                Files.move(aside, Path.of(first.directory()));
+            }
+        }
+    }
+
+    @Test
+    void shouldReplaceItsOwnAeronAndNeverSayThatItIsClosedItself() {
+        final SessionContext session = new SessionContext().aeronDirectoryName(DRIVER.directory());
+        try (ExtentManagerClient client = ExtentManagerClient.connect(withOwnAeron(session, server))) {
+            // when: what Aeron does after its process stood still
+            session.aeron().context().errorHandler().onError(new ConductorServiceTimeoutException("interval exceeded"));
+            session.aeron().close();
+
+            // then
+            assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isEqualTo(OfferCode.NOT_CONNECTED);
+            waiting.until("the client is back", () -> {
+                client.poll();
+                return server.opened().size() == 2 && client.isReady();
+            });
+            assertThat(heard)
+                    .anyMatch(line -> line.contains("this process stood still"))
+                    .noneMatch(line -> line.contains("make a new one") || line.contains("FATAL"));
+        }
+    }
+
     @Test
     void shouldGoOnWithoutASharedAeronThatWasClosed() {
         final TestDriver driver = new TestDriver();
@@ -294,7 +350,8 @@ class ExtentManagerClientTest {
                 .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))));
         driver.close();
         try (ExtentManagerClient client = ExtentManagerClient.asyncConnect(context)) {
-            pollUntil(client, "the shared Aeron client is closed; make a client with another one");
+            pollUntil(client, "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
+ + " its own; close this client, and connect again with an open Aeron");
         }
     }
 }

@@ -84,6 +84,52 @@ class StowageClientTest {
     }
 
     @Test
+    void shouldProbeOnlyWhileItWaitsAndKeepAServerThatIsSlow() {
+        final AtomicLong clock = new AtomicLong();
+        try (StowageClient client = StowageClient.connect(context().nanoClock(clock::get))) {
+            pollThroughAMinute(client, clock);
+            assertThat(server.probes()).as("of an idle client").isZero();
+
+            // when: a request that is never answered
+            waiting.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
+            pollThroughAMinute(client, clock);
+
+            assertThat(server.probes()).isEqualTo(RestartProbe.MAX_PROBES);
+            assertThat(client.state()).isEqualTo(StowageClient.State.OPEN);
+            assertThat(server.opened()).hasSize(1);
+        }
+    }
+
+    /** Ends when the server has read all that was sent. */
+    private void pollThroughAMinute(final StowageClient client, final AtomicLong clock) {
+        final int keepAlives = server.keepAlives() + 60;
+        for (int i = 0; i < 600; i++) {
+            clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
+            client.poll(IGNORE);
+        }
+        waiting.until("the keepalives are read", () -> server.keepAlives() >= keepAlives - 1);
+    }
+
+    @Test
+    void shouldNoticeARestartedServerByItsFirstProbe() {
+        final AtomicLong clock = new AtomicLong();
+        try (StowageClient client = StowageClient.connect(context().nanoClock(clock::get))) {
+            server.forget();
+            waiting.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
+            client.poll(IGNORE);
+
+            clock.addAndGet(RestartProbe.INTERVAL_NS);
+            waiting.until("the session is lost", () -> {
+                client.poll(IGNORE);
+                return client.state() == StowageClient.State.LOST;
+            });
+
+            assertThat(client.lossText()).contains("started again");
+            waiting.until("the probe's handshake is ended", () -> server.closes() == 1);
+        }
+    }
+
+    @Test
     void shouldPassThroughTheDocumentedStates() {
         final Set<ConnectState> seen = EnumSet.noneOf(ConnectState.class);
         final AsyncConnect connect = StowageClient.asyncConnect(context());

@@ -71,12 +71,14 @@ public final class ScriptedServer implements AutoCloseable {
     private final MessageHeaderEncoder head = new MessageHeaderEncoder();
     private final UUID cluster = new UUID(0xC1, 0x57);
     private final List<Client> opened = new ArrayList<>();
+    private final List<Client> forgotten = new ArrayList<>();
     private byte[] secret = new byte[0];
     private Script script = (command, answers) -> 0;
     private boolean mute;
     private long nextSessionId = 1;
     private int keepAlives;
     private int closes;
+    private int probes;
     private int overheard;
 
     public ScriptedServer(final Aeron aeron, final String channel) {
@@ -117,6 +119,11 @@ public final class ScriptedServer implements AutoCloseable {
 
     public int keepAlives() {
         return keepAlives;
+    }
+
+    /** Connect requests that were repeated in an open session. */
+    public int probes() {
+        return probes;
     }
 
     public int closes() {
@@ -161,9 +168,16 @@ public final class ScriptedServer implements AutoCloseable {
         clients.clear();
     }
 
+    /** As if killed and started again: the sessions are forgotten, and their streams look alive to the clients. */
+    public void forget() {
+        forgotten.addAll(clients.values());
+        clients.clear();
+    }
+
     @Override
     public void close() {
         drop();
+        forgotten.forEach(client -> client.publication.close());
         CloseHelper.close(subscription);
     }
 
@@ -198,6 +212,13 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     private void onConnect(final int aeronSessionId, final ConnectRequestDecoder request) {
+        final Client known = clients.get(aeronSessionId);
+        if (known != null
+                && known.connectCorrelationId == request.header().correlationId()
+                && opened.contains(known)) {
+            probes++;
+            return;
+        }
         final long high = request.header().clusterHigh();
         final long low = request.header().clusterLow();
         final int stream = request.responseStreamId();

@@ -43,6 +43,11 @@ public final class ConnectFrame {
         return ClientClaim.of((int) connect.protocolVersion(), connect.header());
     }
 
+    /** The same in each repeat of a request. */
+    public long correlationId() {
+        return connect.header().correlationId();
+    }
+
     /** Stream on which the client wants to be answered. */
     public int responseStreamId() {
         return connect.responseStreamId();

@@ -66,7 +66,7 @@ public final class SessionAdapter {
             return false;
         }
         return switch (header.templateId()) {
-            case ConnectRequestDecoder.TEMPLATE_ID -> onConnect(origin, image, buffer, offset, length, nowNs);
+            case ConnectRequestDecoder.TEMPLATE_ID -> onConnect(origin, image, session, buffer, offset, length, nowNs);
             case ChallengeResponseDecoder.TEMPLATE_ID -> onResponse(session, buffer, offset, length, nowNs);
             case SessionKeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(session, buffer, offset, nowNs);
             case SessionCloseDecoder.TEMPLATE_ID -> onClose(session, buffer, offset, nowNs);
@@ -77,12 +77,20 @@ public final class SessionAdapter {
     private boolean onConnect(
             final Origin origin,
             final Image image,
+            final @Nullable Session session,
             final DirectBuffer buffer,
             final int offset,
             final int length,
             final long nowNs) {
         if (!connect.wrap(buffer, offset, length)) {
             return false;
+        }
+        if (session != null
+                && session.isOpen()
+                && session.attempt().claim().correlationId() == connect.correlationId()) {
+            // Clients that wait ask whether this is still their server, all at once when it is slow: nothing is allocated.
+            session.heard(nowNs);
+            return true;
         }
         final ResponseChannel channel = ResponseChannel.parse(connect.responseChannel());
         if (channel == null) {
