@@ -1,7 +1,9 @@
 package io.stowage.server;
 
 import io.stowage.server.admin.LatencyHistogram;
+import jdk.jfr.FlightRecorder;
 import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the batches of the loop: how large they are, and how long it takes to take them in and write them, and to apply them, replies included. Two
@@ -10,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
 public final class LoopMeter {
     private final NanoClock clock;
     private final LatencyHistogram batchTimes;
-    private final BatchEvent event = new BatchEvent();
+    private @Nullable BatchEvent event;
     private boolean isFull;
     private long waitingBytes;
     private long fullTurnCount;
@@ -40,7 +42,15 @@ public final class LoopMeter {
 
     /** Whether anybody wants to know what costs time to find out. */
     boolean isRecorded() {
-        return event.isEnabled();
+        return recordedEvent() != null;
+    }
+
+    /** Null while nobody records. The event's class is loaded only then: that starts much of Flight Recorder. */
+    private @Nullable BatchEvent recordedEvent() {
+        if (event == null && FlightRecorder.isInitialized()) {
+            event = new BatchEvent();
+        }
+        return event != null && event.isEnabled() ? event : null;
     }
 
     /**
@@ -50,8 +60,9 @@ public final class LoopMeter {
      */
     public void begin(final long nowNs) {
         beganNs = nowNs;
-        if (event.isEnabled()) {
-            event.begin();
+        final BatchEvent recorded = recordedEvent();
+        if (recorded != null) {
+            recorded.begin();
         }
     }
 
@@ -77,10 +88,11 @@ public final class LoopMeter {
         applyTimeNs += applyNs;
         longestApplyNs = Math.max(longestApplyNs, applyNs);
         batchTimes.record(journalNs + applyNs);
-        if (event.isEnabled()) {
-            event.end();
-            if (event.shouldCommit()) {
-                event.tell(commands, requests - commands, journalNs, applyNs, isFull, waitingBytes, position);
+        final BatchEvent recorded = recordedEvent();
+        if (recorded != null) {
+            recorded.end();
+            if (recorded.shouldCommit()) {
+                recorded.tell(commands, requests - commands, journalNs, applyNs, isFull, waitingBytes, position);
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.stowage.tools;
 
+import io.stowage.engine.Engine;
+import io.stowage.server.StandaloneServer;
 import io.stowage.tools.output.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,7 +17,7 @@ import java.util.jar.JarFile;
 
 /**
  * Lets the run of which the launcher makes its cache of classes load what other common commands need too. Asks the same server as the command before, and
- * changes nothing there.
+ * changes nothing there. The cache for servers is made of a server of its own, which is started a second time, from its snapshot.
  */
 final class Lessons {
     /** Set by the launcher. */
@@ -33,19 +35,27 @@ final class Lessons {
     private static final List<String> ALLOCATION =
             List.of("io/stowage/tools/space/", "io/stowage/client/space/Reserve", "io/stowage/client/blocking/Alloc");
 
+    /** What a server needs once clients come, or as a member of a cluster. */
+    private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");
+
     private static final Set<String> WHERE =
             Set.of("-c", "--connect", "--secrets", "--cluster", "--timeout", "-d", "--dir", "--config", "-D");
 
     private Lessons() {}
 
     static void learn(final String... args) {
+        if (args[0].equals("serve")) {
+            Stowage.run(nobody(), args);
+            load(SERVING, StandaloneServer.class, Engine.class);
+            return;
+        }
         final List<String> server = server(args);
         for (final List<String> command : COMMANDS) {
             final List<String> line = new ArrayList<>(command);
             line.addAll(server);
             Stowage.run(nobody(), line.toArray(String[]::new));
         }
-        loadAllocation();
+        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
     }
 
     /** The options that say which server is meant. */
@@ -67,12 +77,12 @@ final class Lessons {
         return new Terminal(nowhere, nowhere, Reader.nullReader(), false, false, false);
     }
 
-    private static void loadAllocation() {
-        for (final Class<?> ofJar : List.of(Stowage.class, io.stowage.client.StowageClient.class)) {
+    private static void load(final List<String> prefixes, final Class<?>... ofJars) {
+        for (final Class<?> ofJar : ofJars) {
             final URL own = Objects.requireNonNull(ofJar.getResource(ofJar.getSimpleName() + ".class"));
             try {
                 if (own.openConnection() instanceof JarURLConnection connection) {
-                    load(connection.getJarFile());
+                    load(prefixes, connection.getJarFile());
                 }
             } catch (final IOException | ReflectiveOperationException e) {
                 return; // The cache has a few classes less.
@@ -80,9 +90,9 @@ final class Lessons {
         }
     }
 
-    private static void load(final JarFile jar) throws ClassNotFoundException {
+    private static void load(final List<String> prefixes, final JarFile jar) throws ClassNotFoundException {
         for (final String name : jar.stream().map(entry -> entry.getName()).toList()) {
-            if (name.endsWith(".class") && ALLOCATION.stream().anyMatch(name::startsWith)) {
+            if (name.endsWith(".class") && prefixes.stream().anyMatch(name::startsWith) && !name.endsWith("-info.class")) {
                 Class.forName(
                         name.substring(0, name.length() - ".class".length()).replace('/', '.'));
             }

@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.stowage.server.health.Figures;
 import io.stowage.server.http.Answer;
 import io.stowage.server.http.HttpPort;
+import io.stowage.server.http.Request;
 import io.stowage.server.http.Route;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,11 +68,9 @@ public final class AdminServer implements AutoCloseable {
 
     private static Map<String, Route> routes(final HostStatus status, final String version) {
         final HostMetrics metrics = new HostMetrics(status, version);
-        final PrometheusRegistry all = registry(metrics.ofAll());
-        JvmMetrics.builder().register(all);
         final Map<String, Route> routes = new LinkedHashMap<>();
-        routes.put("/metrics", scraped(all));
-        routes.put("/metrics/chunks", scraped(registry(metrics.ofChunks())));
+        routes.put("/metrics", scraped(() -> withJvm(registry(metrics.ofAll()))));
+        routes.put("/metrics/chunks", scraped(() -> registry(metrics.ofChunks())));
         routes.put("/livez", Route.quick(request -> live(status)));
         routes.put("/readyz", Route.quick(request -> ready(status)));
         routes.put("/version", Route.quick(request -> version(status, version)));
@@ -106,9 +106,34 @@ public final class AdminServer implements AutoCloseable {
         return new Answer(HTTP_OK, "application/json", json.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    private static Route scraped(final PrometheusRegistry registry) {
-        final PrometheusScrapeHandler handler = new PrometheusScrapeHandler(registry);
-        return Route.slow(request -> Scrape.answer(handler, request));
+    private static Route scraped(final Supplier<PrometheusRegistry> registry) {
+        return Route.slow(new Page(registry)::answer);
+    }
+
+    /** Set up by its first scrape: the metrics of the virtual machine alone would take an eighth of the start. */
+    private static final class Page {
+        private final Supplier<PrometheusRegistry> registry;
+        private @Nullable PrometheusScrapeHandler handler;
+
+        Page(final Supplier<PrometheusRegistry> registry) {
+            this.registry = registry;
+        }
+
+        Answer answer(final Request request) {
+            return Scrape.answer(handler(), request);
+        }
+
+        private synchronized PrometheusScrapeHandler handler() {
+            if (handler == null) {
+                handler = new PrometheusScrapeHandler(registry.get());
+            }
+            return handler;
+        }
+    }
+
+    private static PrometheusRegistry withJvm(final PrometheusRegistry registry) {
+        JvmMetrics.builder().register(registry);
+        return registry;
     }
 
     private static PrometheusRegistry registry(final MultiCollector collector) {
