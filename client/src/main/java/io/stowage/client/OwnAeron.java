@@ -84,7 +84,8 @@ final class OwnAeron {
     /** The inode, which no other file gets while Aeron has this one mapped; null where there is no file. */
     private static @Nullable Object keyOf(final File file) {
         try {
-            return Files.readAttributes(file.toPath(), BasicFileAttributes.class).fileKey();
+            return Files.readAttributes(file.toPath(), BasicFileAttributes.class)
+                    .fileKey();
         } catch (final IOException missing) {
             return null;
         }

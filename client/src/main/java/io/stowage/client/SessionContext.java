@@ -69,7 +69,7 @@ public final class SessionContext implements AutoCloseable {
     public SessionContext() {}
 
     /**
-     * A shared Aeron client, which is never closed here.
+     * A shared Aeron client, which is never closed here, nor replaced if it closes itself.
      *
      * @param shared to be used.
      * @return this.

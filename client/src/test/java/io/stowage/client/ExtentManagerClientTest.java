@@ -350,8 +350,10 @@ class ExtentManagerClientTest {
                 .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))));
         driver.close();
         try (ExtentManagerClient client = ExtentManagerClient.asyncConnect(context)) {
-            pollUntil(client, "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
- + " its own; close this client, and connect again with an open Aeron");
+            pollUntil(
+                    client,
+                    "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
+                            + " its own; close this client, and connect again with an open Aeron");
         }
     }
 }

@@ -92,7 +92,9 @@ final class Lessons {
 
     private static void load(final List<String> prefixes, final JarFile jar) throws ClassNotFoundException {
         for (final String name : jar.stream().map(entry -> entry.getName()).toList()) {
-            if (name.endsWith(".class") && prefixes.stream().anyMatch(name::startsWith) && !name.endsWith("-info.class")) {
+            if (name.endsWith(".class")
+                    && prefixes.stream().anyMatch(name::startsWith)
+                    && !name.endsWith("-info.class")) {
                 Class.forName(
                         name.substring(0, name.length() - ".class".length()).replace('/', '.'));
             }

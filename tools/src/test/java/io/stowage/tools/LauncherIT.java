@@ -119,9 +119,55 @@ class LauncherIT {
         }
     }
 
+    @Test
+    @Tag("long")
+    void shouldStartAServerFromACacheOnceOneHasRun() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+        final String installed = install().toString();
+        final Path caches = Files.createDirectories(scratch.resolve("caches/stowage"));
+        final String home = scratch.resolve("caches").toString();
+        final String data = scratch.resolve("server").toString();
+        final ProcessBuilder first = new ProcessBuilder(installed, "serve", "--dir", data, "--port", "0")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        first.environment().put("XDG_CACHE_HOME", home);
+        first.environment().remove("STOWAGE_CACHE");
+        final Process server = first.start();
+        try {
+            final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+            while (caches(caches).isEmpty()) {
+                assertThat(System.nanoTime()).as("a cache is made").isLessThan(deadlineNs);
+                assertThat(server.waitFor(100, TimeUnit.MILLISECONDS))
+                        .as("the server has ended")
+                        .isFalse();
+            }
+        } finally {
+            server.destroy();
+            server.waitFor();
+        }
+
+        final Ended second = run(
+                scratch,
+                Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout"),
+                installed,
+                "serve",
+                "--dir",
+                data,
+                "--port",
+                "0",
+                "--seconds",
+                "0.1");
+
+        assertThat(second.status()).isZero();
+        assertThat(second.out())
+                .contains("io.stowage.server.ServerAssembly source: shared objects file")
+                .as("what waits for a scrape or a recording")
+                .doesNotContain("JvmMetrics source", "BatchEvent source: file");
+    }
+
     private static List<Path> caches(final Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("startup-.*\\.aot"))
+            return files.filter(file -> file.getFileName().toString().matches("(startup|server)-.*\\.aot"))
                     .toList();
         }
     }

@@ -213,9 +213,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     private void onConnect(final int aeronSessionId, final ConnectRequestDecoder request) {
         final Client known = clients.get(aeronSessionId);
-        if (known != null
-                && known.connectCorrelationId == request.header().correlationId()
-                && opened.contains(known)) {
+        if (known != null && known.connectCorrelationId == request.header().correlationId() && opened.contains(known)) {
             probes++;
             return;
         }

@@ -88,7 +88,8 @@ public final class SessionAdapter {
         if (session != null
                 && session.isOpen()
                 && session.attempt().claim().correlationId() == connect.correlationId()) {
-            // Clients that wait ask whether this is still their server, all at once when it is slow: nothing is allocated.
+            // Clients that wait ask whether this is still their server, all at once when it is slow: nothing is
+            // allocated.
             session.heard(nowNs);
             return true;
         }
