@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChallengeDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.Protocol;
+import io.stowage.codecs.wire.Templates;
 import io.stowage.server.session.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -284,6 +287,29 @@ class HandshakeTest {
 
             client.awaitUntil(() -> client.counter(ServerCounter.DROPPED) == 1, "the proof was not dropped");
             assertThat(client.counter(ServerCounter.SESSIONS_OPEN)).isZero();
+        }
+    }
+
+    @Test
+    void shouldKeepASessionWhoseConnectRequestIsRepeated() {
+        try (StandaloneServer server = TestServers.launch(directory);
+                RawClient client = RawClient.ipc(server)) {
+            client.frames.as(server.clusterId(), Role.OPERATOR, 0);
+            final UnsafeBuffer request =
+                    client.frames.connect(Protocol.VERSION, client.responseStream, client.responseChannel());
+            client.send(request);
+            final long sessionId = new ChallengeDecoder()
+                    .wrapAndApplyHeader(client.await(ChallengeDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder())
+                    .sessionId();
+            client.send(client.frames.challengeResponse(sessionId, new byte[32]));
+            assertThat(RawClient.event(client.await()).result()).isEqualTo(ResultCode.OK);
+
+            // when: as a client does that waits for an answer
+            client.send(request);
+            client.send(client.frames.statusQuery());
+
+            // then: no challenge and no end come before the reply
+            assertThat(Templates.isReply(RawClient.templateOf(client.await()))).isTrue();
         }
     }
 

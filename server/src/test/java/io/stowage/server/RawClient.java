@@ -34,7 +34,7 @@ final class RawClient implements AutoCloseable {
     private final Aeron aeron;
     private final ExclusivePublication publication;
     private final Subscription responses;
-    private final int responseStream = NEXT_STREAM.incrementAndGet();
+    final int responseStream = NEXT_STREAM.incrementAndGet();
     private final Deque<UnsafeBuffer> received = new ArrayDeque<>();
     private final Deque<UnsafeBuffer> events = new ArrayDeque<>();
     private final FragmentAssembler assembler;
