@@ -51,6 +51,14 @@
       <outputDirectory>.</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../CHANGELOG.md</source>
+      <outputDirectory>.</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/../CONTRIBUTING.md</source>
+      <outputDirectory>.</outputDirectory>
+    </file>
+    <file>
       <source>${project.build.directory}/generated-sources/license/THIRD-PARTY.txt</source>
       <outputDirectory>.</outputDirectory>
     </file>
@@ -70,6 +78,18 @@
     <fileSet>
       <directory>${project.basedir}/../client/target/reports/apidocs</directory>
       <outputDirectory>docs/javadoc</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <!-- The client in C++ and the examples, to read and to copy from. -->
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>cpp/**</include>
+        <include>examples/src/main/**</include>
+      </includes>
+      <excludes>
+        <exclude>cpp/build*/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
 </assembly>

@@ -2,21 +2,43 @@ package io.stowage.tools.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.tools.Version;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the tarball holds beside the program. */
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
 class TarballIT {
+    private static final Pattern LINK_TO_A_FILE = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+
+    @TempDir
+    private static Path root;
+
+    @BeforeAll
+    static void unpack() throws IOException, InterruptedException {
+        final String tarball = "target/stowage-" + Version.text() + ".tar.gz";
+        Command.run("tar", "-xzf", tarball, "-C", root.toString(), "--strip-components=1", "--exclude=*.jar");
+    }
+
     @Test
-    void shouldHoldTheJavadocOfTheSdk() throws IOException, InterruptedException {
-        try (DirectoryStream<Path> tarballs = Files.newDirectoryStream(Path.of("target"), "stowage-*.tar.gz")) {
-            assertThat(Command.run("tar", "-tzf", tarballs.iterator().next().toString()))
-                    .contains("/docs/javadoc/index.html", "/docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html");
-        }
+    void shouldHoldTheJavadocOfTheSdk() {
+        assertThat(root.resolve("docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html"))
+                .exists();
+    }
+
+    @Test
+    void shouldHoldAllThatItsReadmeLinksTo() throws IOException {
+        assertThat(LINK_TO_A_FILE
+                        .matcher(Files.readString(root.resolve("README.md")))
+                        .results()
+                        .map(link -> link.group(1)))
+                .contains("CHANGELOG.md")
+                .allSatisfy(file -> assertThat(root.resolve(file)).exists());
     }
 }
