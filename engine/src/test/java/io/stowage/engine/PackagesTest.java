@@ -34,7 +34,7 @@ class PackagesTest {
             Map.entry("NodeTable", List.of("topology", "chunk")),
             Map.entry("PoolTable", List.of("topology", "chunk", "space", "former")),
             Map.entry("ChunkTable", List.of("chunk", "space", "cluster")),
-            Map.entry("ExtentManagerTable", List.of("extentmanager", "command", "chunk", "space", "cluster")),
+            Map.entry("ExtentManagerTable", List.of("extentmanager", "command", "chunk", "space", "cluster", "slots")),
             Map.entry("ChunkSpaceTable", List.of("space")),
             Map.entry("ReservationTable", List.of("space")),
             Map.entry("ReservedSpaceTable", List.of("space")),

@@ -1,10 +1,10 @@
 package io.stowage.client.blocking;
 
-import java.util.AbstractList;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Refusals;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
