@@ -2,6 +2,7 @@ package io.stowage.client;
 
 import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
+import io.aeron.CommonContext;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.ClientTimeoutException;
 import io.aeron.exceptions.ConductorServiceTimeoutException;
@@ -23,31 +24,32 @@ final class OwnAeron {
     private final @Nullable Object markKey;
     private volatile String closedText = "the Aeron client was closed";
 
-    private OwnAeron(final Aeron.Context own, final File mark, final ErrorHandler errors) {
+    private OwnAeron(final String directory, final DriverTime driver, final File mark, final ErrorHandler errors) {
         this.mark = mark;
         markKey = keyOf(mark);
-        aeron = Aeron.connect(own.subscriberErrorHandler(errors).errorHandler(error -> onError(error, errors)));
+        aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(directory)
+                .epochClock(driver)
+                .subscriberErrorHandler(errors)
+                .errorHandler(error -> onError(error, errors)));
     }
 
     /** Waits for a media driver only until the deadline; Aeron itself would wait as long as it takes a driver for alive. */
     static OwnAeron connect(final SessionContext context, final @Nullable String directory, final Deadline deadline) {
-        final Aeron.Context own = new Aeron.Context();
-        if (directory != null) {
-            own.aeronDirectoryName(directory);
-        }
-        final File mark = new File(own.aeronDirectoryName(), CncFileDescriptor.CNC_FILE);
-        final DriverTime driver = new DriverTime(own.aeronDirectoryName());
+        final String name = directory == null ? CommonContext.getAeronDirectoryName() : directory;
+        final File mark = new File(name, CncFileDescriptor.CNC_FILE);
+        final DriverTime driver = new DriverTime(name);
         context.idleStrategy().reset();
         while (!driver.isRunning()) {
             if (deadline.isOver(context.nanoClock())) {
-                throw noDriver(own, missing(new File(own.aeronDirectoryName()), mark));
+                throw noDriver(name, missing(new File(name), mark));
             }
             context.idleStrategy().idle();
         }
         try {
-            return new OwnAeron(own.epochClock(driver), mark, context.errorHandler());
+            return new OwnAeron(name, driver, mark, context.errorHandler());
         } catch (final AeronException failure) {
-            throw noDriver(own, text(failure));
+            throw noDriver(name, text(failure));
         }
     }
 
@@ -104,8 +106,8 @@ final class OwnAeron {
                 : "it has no " + CncFileDescriptor.CNC_FILE;
     }
 
-    private static StowageException noDriver(final Aeron.Context own, final String why) {
-        return new StowageException("no media driver in " + own.aeronDirectoryName() + " (" + why
+    private static StowageException noDriver(final String name, final String why) {
+        return new StowageException("no media driver in " + name + " (" + why
                 + "); start the server on this host, or tell its Aeron directory");
     }
 
