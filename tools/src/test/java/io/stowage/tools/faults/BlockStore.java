@@ -11,6 +11,7 @@ import io.stowage.tools.ServerProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -36,6 +38,9 @@ final class BlockStore implements AutoCloseable {
     static final int DISKS = 6;
 
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
+    /** A member takes datagrams so far above its first port. */
+    private static final int DATAGRAM_PORT = 5;
+
     private static final int REPLICAS = 3;
     private static final long EXTENT_BYTES = 4 << 20;
     private static final long THIN_BLOCK_BYTES = 256 << 10;
@@ -60,6 +65,10 @@ final class BlockStore implements AutoCloseable {
             }
         }
 
+        String node() {
+            return "node" + number;
+        }
+
         void kill() {
             process.kill();
         }
@@ -79,13 +88,20 @@ final class BlockStore implements AutoCloseable {
     private final Path serverDirectory;
     private final String channel;
     private final String datagrams;
+    private final String diskSize;
     private final int port = FreePorts.inARow(10);
     private final HttpClient http = HttpClient.newHttpClient();
     private ServerProcess volumes;
     private int nodes;
 
     /** The server's directory is one that {@code stowage init} has written. */
-    BlockStore(final Path root, final Path serverDirectory, final String channel, final String datagrams) {
+    BlockStore(
+            final Path root,
+            final Path serverDirectory,
+            final String channel,
+            final String datagrams,
+            final String diskSize) {
+        this.diskSize = diskSize;
         this.root = root;
         this.serverDirectory = serverDirectory;
         this.channel = channel;
@@ -97,6 +113,17 @@ final class BlockStore implements AutoCloseable {
             addNode();
         }
         volumes = startVolumeService();
+    }
+
+    /** On a cluster that runs. */
+    static BlockStore on(final MemberFleet fleet, final Path root, final String diskSize) {
+        fleet.awaitCaughtUp();
+        final String datagrams = Pattern.compile("localhost:(\\d+)")
+                .matcher(fleet.channel())
+                .results()
+                .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT))
+                .collect(Collectors.joining(",", "datagram:", ""));
+        return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize);
     }
 
     int nbdPort() {
@@ -115,8 +142,11 @@ final class BlockStore implements AutoCloseable {
         daemon.process = startDaemon(daemon.directory, daemon.number);
     }
 
-    void killAndRestartVolumeService() {
+    void killVolumeService() {
         volumes.kill();
+    }
+
+    void restartVolumeService() {
         volumes = startVolumeService();
     }
 
@@ -127,7 +157,7 @@ final class BlockStore implements AutoCloseable {
                 datagrams,
                 secrets("agent"),
                 directory.toString(),
-                "1G",
+                diskSize,
                 "node" + number,
                 ip,
                 String.valueOf(port + 3));
@@ -182,13 +212,17 @@ final class BlockStore implements AutoCloseable {
 
     /** Asks the volume service. */
     String ask(final String method, final String path) {
+        return ask(method, path, HttpURLConnection.HTTP_OK);
+    }
+
+    String ask(final String method, final String path, final int status) {
         try {
             final HttpResponse<String> answer = http.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + 2) + path))
                             .method(method, HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
             return answer.body();
         } catch (final IOException | InterruptedException e) {
             throw new AssertionError("the volume service does not answer: " + said(), e);

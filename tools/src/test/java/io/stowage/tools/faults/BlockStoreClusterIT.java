@@ -2,8 +2,6 @@ package io.stowage.tools.faults;
 
 import io.stowage.tools.faults.BlockStoreFaults.Kind;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,9 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The same as {@link BlockStoreIT} on a cluster, whose leaders are killed. */
 @Tag("sized")
 class BlockStoreClusterIT {
-    /** A member takes datagrams so far above its first port. */
-    private static final int DATAGRAM_PORT = 5;
-
     @TempDir
     private Path scratch;
 
@@ -23,19 +18,13 @@ class BlockStoreClusterIT {
     void shouldKeepEveryByte() throws Exception {
         BlockStoreFaults.assumePrograms();
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"))) {
-            fleet.awaitCaughtUp();
-            final String datagrams = Pattern.compile("localhost:(\\d+)")
-                    .matcher(fleet.channel())
-                    .results()
-                    .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT))
-                    .collect(Collectors.joining(",", "datagram:", ""));
             final Runnable killLeader = () -> {
                 fleet.awaitCaughtUp();
                 final int leader = fleet.awaitLeader();
                 fleet.process(leader).kill();
                 fleet.start(leader);
             };
-            try (BlockStore store = new BlockStore(scratch, fleet.root(), fleet.channel(), datagrams)) {
+            try (BlockStore store = BlockStore.on(fleet, scratch, "1G")) {
                 BlockStoreFaults.run(
                         scratch,
                         store,

@@ -85,7 +85,7 @@ final class BlockStoreFaults {
             final List<Integer> rounds = users.finish();
             store.awaitOrder();
             store.requireSameReplicas();
-            assertThat(store.replicas()).hasSize(6 + 6 + 2);
+            assertThat(store.replicas()).hasSize(DiskUsers.EXTENTS);
             System.out.println("faults: " + faults.struck + "; rounds of fio, qemu-io, the file system: " + rounds);
         }
     }
@@ -99,7 +99,10 @@ final class BlockStoreFaults {
         final String chunk = String.valueOf(daemon.chunk());
         switch (kind) {
             case SERVER_KILLED -> killServer.run();
-            case VOLUME_SERVICE_KILLED -> store.killAndRestartVolumeService();
+            case VOLUME_SERVICE_KILLED -> {
+                store.killVolumeService();
+                store.restartVolumeService();
+            }
             case DAEMON_KILLED -> {
                 daemon.kill();
                 perhapsMore();

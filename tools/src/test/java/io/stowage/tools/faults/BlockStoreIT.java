@@ -32,7 +32,7 @@ class BlockStoreIT {
             server.set(serve(directory, port));
         };
         try (BlockStore store = new BlockStore(
-                scratch, directory, "aeron:udp?endpoint=localhost:" + port, "datagram:localhost:" + (port + 1))) {
+                scratch, directory, "aeron:udp?endpoint=localhost:" + port, "datagram:localhost:" + (port + 1), "1G")) {
             BlockStoreFaults.run(
                     scratch,
                     store,

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Three users of a {@link BlockStore}, each with a volume, who write and check their bytes in rounds: fio, qemu-io, and a file system that is copied there and back. */
 final class DiskUsers implements AutoCloseable {
+    /** Of the three volumes together. */
+    static final int EXTENTS = 6 + 6 + 2;
+
     private static final List<String> PROGRAMS =
             List.of("fio", "qemu-io", "qemu-img", "qemu-nbd", "nbdcopy", "mke2fs", "e2fsck");
     private static final int PATTERN_BYTES = 24 << 20;
