@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -107,6 +108,40 @@ class ReturningMembersTest {
 
     @Test
     @Order(2)
+    @Tag("long")
+    void shouldRestoreABackupWithNothingButTheSecrets() {
+        final String backup = scratch.resolve("backup").toString();
+        final Path secrets = directory("old", 0).resolve("secrets");
+        final List<String> command = new ArrayList<>(List.of("cluster", "backup", "--once", "--to", backup));
+        command.addAll(List.of("--dir", directory("old", 0).toString()));
+        small().forEach((key, value) -> command.add("-D" + key + '=' + value));
+        final Cli.Result copy = Cli.run(command.toArray(String[]::new));
+        assertThat(copy.status()).as(copy.err()).isZero();
+
+        final JsonNode restored = Cli.run(
+                        "cluster",
+                        "restore",
+                        "--json",
+                        "--from",
+                        backup,
+                        "--secrets",
+                        secrets.toString(),
+                        "--dir",
+                        scratch.resolve("restored").toString(),
+                        "--members",
+                        endpoints)
+                .json();
+
+        assertThat(restored.get("cluster").asString())
+                .isEqualTo(members.getFirst().context().clusterId().toString());
+        assertThat(restored.get("directories")).hasSize(MEMBERS);
+        assertThat(restored.get("newSecrets").asBoolean()).isFalse();
+        assertThat(scratch.resolve("restored/secrets.agent"))
+                .hasSameTextualContentAs(scratch.resolve("old/secrets.agent"));
+    }
+
+    @Test
+    @Order(3)
     void shouldTellWhoIsSilentAndSinceWhenOnceTheMajorityIsGone() {
         // when
         final Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -135,7 +170,7 @@ class ReturningMembersTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void shouldNameAllMembersWhereNoneRuns() {
         CloseHelper.closeAll(members);
 
@@ -145,7 +180,7 @@ class ReturningMembersTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void shouldAdoptAClusterThatNeverHadACommandWithAnAdminEndpointForEachMember() {
         // given: the address of another machine, which nothing here can listen on
         CloseHelper.closeAll(members);

@@ -17,6 +17,7 @@ import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.output.Json;
 import io.stowage.tools.serve.AdminEndpoint;
 import io.stowage.tools.serve.ServerSettings;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -46,15 +48,17 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   directory of a server                                         -&gt; first member -&gt; its snapshot and log for all members
  *   directory of a member, or backup -&gt; one member -&gt; its journal -&gt; the same, or a server
+ *   copy of the directory of a server (only restored)             -&gt; a server
  * </pre>
  */
 final class Adoption {
     private static final String WORK = "adopting";
     private static final String PREPARED = "prepared";
     private static final String RESULT = "result";
-    private static final String LOCK = "journal.lock";
+    static final String LOCK = "journal.lock";
+    private static final String JOURNAL = "journal";
     private static final String SNAPSHOTS = "snapshots";
-    private static final List<String> OF_SERVER = List.of("journal", SNAPSHOTS, "limits.conf");
+    private static final List<String> OF_SERVER = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
     private static final List<String> OF_MEMBERS = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
 
     /** Where it was, and as whom: the rest of the configuration goes with the state. */
@@ -70,6 +74,15 @@ final class Adoption {
             Key.CLUSTER_NODE,
             Key.CLIENT_CONNECT);
 
+    /** What the old directory is. */
+    enum Source {
+        /** The newest state: it is given away, and starts no more. */
+        ORIGINAL,
+        /** A state of any age: it stays as it is, and can be restored again. */
+        BACKUP
+    }
+
+    private final Source source;
     private final Path from;
     private final Path to;
     private final @Nullable MemberEndpoints members;
@@ -84,20 +97,48 @@ final class Adoption {
      * @param stateHash   of it there.
      * @param directories that can be started.
      */
-    record Adopted(String clusterId, long position, String stateHash, List<Path> directories) {}
+    record Adopted(String clusterId, long position, String stateHash, List<Path> directories) {
+        Map<String, @Nullable Object> json() {
+            return Json.object(
+                    "cluster", clusterId,
+                    "position", position,
+                    "stateHash", stateHash,
+                    "directories", directories.stream().map(Path::toString).toList());
+        }
+
+        /** For people: what there is, and how it is started. */
+        List<String> lines(final boolean isOfMembers) {
+            final List<String> lines = new ArrayList<>();
+            lines.add("cluster        " + clusterId);
+            lines.add("state          at position " + position + ", hash " + stateHash
+                    + ", the same in the new directories");
+            directories.forEach(directory -> lines.add("directory      " + directory));
+            lines.add(
+                    isOfMembers
+                            ? "Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir FOLDER"
+                            : "Start it: stowage serve --dir " + directories.getFirst());
+            return lines;
+        }
+    }
 
     Adoption(
+            final Source source,
             final Path from,
             final Path to,
             final @Nullable MemberEndpoints members,
             final @Nullable Path configuration,
             final @Nullable Path secretsFile,
             final Map<String, String> overrides) {
+        this.source = source;
         this.from = from.toAbsolutePath().normalize();
         this.to = to.toAbsolutePath().normalize();
         this.members = members;
-        final Path own = this.from.resolve(DataDirectory.CONFIGURATION);
-        this.settings = Settings.load(configuration == null && Files.exists(own) ? own : configuration, overrides);
+        final Path own = Stream.of(DataDirectory.CONFIGURATION, Backup.CONFIGURATION)
+                .map(this.from::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(null);
+        this.settings = Settings.load(configuration == null ? own : configuration, overrides);
         this.secretsFile = secretsFile;
     }
 
@@ -129,7 +170,9 @@ final class Adoption {
             throw new ToolException(from
                     + " holds no state: name the data directory of a server or of a member, or a backup, by --from");
         }
-        if (!isOfMembers && members == null) {
+        if (source == Source.BACKUP) {
+            Backup.requireAtRest(from);
+        } else if (!isOfMembers && members == null) {
             throw new ToolException(
                     from + " is of one server already; name the members that shall go on with it by --members");
         }
@@ -140,7 +183,7 @@ final class Adoption {
 
     private List<Path> targets() {
         return members == null
-                ? Stream.of("journal", SNAPSHOTS, DataDirectory.CONFIGURATION, MemberFiles.SECRETS)
+                ? Stream.of(JOURNAL, SNAPSHOTS, DataDirectory.CONFIGURATION, MemberFiles.SECRETS)
                         .map(to::resolve)
                         .toList()
                 : members.ids().stream()
@@ -150,19 +193,21 @@ final class Adoption {
 
     private void prepare(final Path work) throws IOException {
         // A backup belongs to nobody; whatever was started has a lock, and does not write while this one holds it.
-        final boolean isOwned = Files.exists(from.resolve(LOCK));
+        final boolean isOwned = source == Source.ORIGINAL && Files.exists(from.resolve(LOCK));
         final JournalDirectoryLock lock =
                 isOwned ? JournalDirectoryLock.acquire(from, SystemEpochClock.INSTANCE) : null;
         try (lock) {
             final Path prepared = OwnerOnly.createFolder(work.resolve(PREPARED));
-            final Path server = HostDirectory.hasClusterState(from) ? serverOf(work.resolve("merged")) : from;
+            final Path server = HostDirectory.hasClusterState(from)
+                    ? serverOf(work.resolve("merged"))
+                    : isOwned ? from : copyOfServer(work.resolve("copied"));
             final Limits limits = limits(server);
             final String result;
             if (members == null) {
                 result = result(server, limits);
                 for (final String name : OF_SERVER) {
                     // A state that is younger than its first snapshot stands in the journal as a whole.
-                    if (!name.equals(SNAPSHOTS) || Files.exists(server.resolve(name))) {
+                    if (name.equals(JOURNAL) || Files.exists(server.resolve(name))) {
                         Files.move(server.resolve(name), prepared.resolve(name));
                     }
                 }
@@ -177,6 +222,17 @@ final class Adoption {
             }
             DurableFiles.write(work.resolve(RESULT), result, StandardOpenOption.CREATE_NEW);
         }
+    }
+
+    /** Without its mark: a server that starts on this knows it for a copy, and gives new chunks ids from far above. */
+    private Path copyOfServer(final Path copied) throws IOException {
+        OwnerOnly.createFolder(copied);
+        for (final String name : OF_SERVER) {
+            if (Files.exists(from.resolve(name))) {
+                copy(from.resolve(name), copied.resolve(name));
+            }
+        }
+        return copied;
     }
 
     /** One member goes on alone with what the cluster had agreed on; its own journal is that of a server. */
@@ -282,6 +338,17 @@ final class Adoption {
 
     private void writeServer(final Path directory, final String clusterId, final Limits limits) throws IOException {
         final Map<Key, String> values = kept(limits, "localhost", false);
+        if (!HostDirectory.hasClusterState(from)) {
+            // The same server again: its clients look for it where it was.
+            Stream.of(
+                            Key.SERVER_ENDPOINT,
+                            Key.SERVER_DATAGRAM_PORT,
+                            Key.ADMIN_ENDPOINT,
+                            Key.MEDIA_AERON_DIRECTORY,
+                            Key.MEDIA_EMBEDDED_DRIVER)
+                    .filter(settings::isTold)
+                    .forEach(key -> values.put(key, settings.text(key)));
+        }
         values.put(Key.SERVER_CLUSTER_ID, clusterId);
         DurableFiles.write(
                 directory.resolve(DataDirectory.CONFIGURATION),
@@ -290,13 +357,17 @@ final class Adoption {
         SecretsFile.write(directory.resolve(MemberFiles.SECRETS), secrets());
     }
 
+    /** The file with the secrets that clients have; null: there is none, and new ones are made. */
+    @Nullable
+    Path knownSecrets() {
+        final Path own = from.resolve(MemberFiles.SECRETS);
+        return secretsFile == null && Files.exists(own) ? own : secretsFile;
+    }
+
     /** Clients keep theirs. */
     private Secrets secrets() {
-        final Path own = from.resolve(MemberFiles.SECRETS);
-        final Path file = secretsFile == null ? own : secretsFile;
-        final Secrets known = secretsFile != null || Files.exists(own)
-                ? SecretsFile.read(file)
-                : Secrets.generate(new SecureRandom());
+        final Path file = knownSecrets();
+        final Secrets known = file == null ? Secrets.generate(new SecureRandom()) : SecretsFile.read(file);
         return known.withMembers(new SecureRandom(), members == null ? List.of() : members.ids());
     }
 
@@ -316,18 +387,18 @@ final class Adoption {
                 members == null ? List.of(to) : targets());
     }
 
-    private static void copy(final Path source, final Path target) throws IOException {
-        Files.walkFileTree(source, new SimpleFileVisitor<>() {
+    private static void copy(final Path tree, final Path target) throws IOException {
+        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(final Path folder, final BasicFileAttributes attributes)
                     throws IOException {
-                OwnerOnly.createFolder(target.resolve(source.relativize(folder)));
+                OwnerOnly.createFolder(target.resolve(tree.relativize(folder)));
                 return FileVisitResult.CONTINUE;
             }
 
             @Override
             public FileVisitResult visitFile(final Path file, final BasicFileAttributes attributes) throws IOException {
-                Files.copy(file, target.resolve(source.relativize(file)));
+                Files.copy(file, target.resolve(tree.relativize(file)));
                 return FileVisitResult.CONTINUE;
             }
         });

@@ -72,30 +72,20 @@ final class ClusterAdopt implements Runnable {
     public void run() {
         final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parse(members);
         final Adoption adoption = new Adoption(
-                from, to, endpoints, configuration, secrets, Stowage.of(spec).overrides());
+                Adoption.Source.ORIGINAL,
+                from,
+                to,
+                endpoints,
+                configuration,
+                secrets,
+                Stowage.of(spec).overrides());
         final Adoption.Adopted adopted = adoption.run();
         final Terminal terminal = Stowage.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
-                    "cluster",
-                    adopted.clusterId(),
-                    "position",
-                    adopted.position(),
-                    "stateHash",
-                    adopted.stateHash(),
-                    "directories",
-                    adopted.directories().stream().map(Path::toString).toList())));
+            terminal.line(Json.line(adopted.json()));
             return;
         }
-        terminal.line("cluster        " + adopted.clusterId());
-        terminal.line("state          at position " + adopted.position() + ", hash " + adopted.stateHash()
-                + ", the same in the new directories");
-        adopted.directories().forEach(directory -> terminal.line("directory      " + directory));
-        terminal.line(
-                endpoints == null
-                        ? "Start it: stowage serve --dir "
-                                + adopted.directories().getFirst()
-                        : "Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir FOLDER");
+        adopted.lines(endpoints != null).forEach(terminal::line);
         terminal.line("Never start again what " + from + " was of: both would promise the same space.");
     }
 }

@@ -29,9 +29,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "The folder gets 'cluster' and 'archive', as a member's data directory has them. To restore, copy both into the",
-            "data directory of each member of a new cluster, beside configuration and secrets, before any of them starts.",
-            "The id of the cluster stays: use the files of before, or 'stowage init --members ... --cluster ID'."
+            "The folder gets the state and the configuration, but no secrets: keep a member's file 'secrets' elsewhere.",
+            "'stowage cluster restore' makes a server or members of it."
         })
 final class ClusterBackupCommand implements Runnable {
     @Spec
@@ -71,6 +70,10 @@ final class ClusterBackupCommand implements Runnable {
                         folder,
                         options.source(
                                 settings, members.members(), new MemberNames(members, ListedHosts.NONE), false))) {
+            // With --from the configuration at hand may be that of another cluster.
+            if (from == null) {
+                Backup.keepConfiguration(folder, settings);
+            }
             boolean isTold = false;
             while (running.goesOn() && !(once && copy.isComplete())) {
                 running.idle(copy.work());

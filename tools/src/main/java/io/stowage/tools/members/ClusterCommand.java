@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         description =
-                "Members of a cluster: up, status, members, leader, snapshot, transfer-leader, backup, replace-member, adopt.",
+                "Members of a cluster: up, status, members, leader, snapshot, transfer-leader, backup, restore, replace-member, adopt.",
         subcommands = {
             ClusterUp.class,
             ClusterStatus.class,
@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ClusterSnapshot.class,
             ClusterTransferLeader.class,
             ClusterBackupCommand.class,
+            ClusterRestore.class,
             ClusterReplaceMember.class,
             ClusterAdopt.class
         })

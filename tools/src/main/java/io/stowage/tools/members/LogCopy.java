@@ -51,7 +51,7 @@ final class LogCopy implements AutoCloseable {
     /** Folder of the recordings. */
     static final String ARCHIVE = "archive";
 
-    private static final String LOCK = "copy.lock";
+    static final String LOCK = "copy.lock";
     private static final String MARK_DIRECTORY = "marks";
     private static final int TERM_LENGTH = 1 << 20;
     private static final long COOL_DOWN_NS = TimeUnit.MILLISECONDS.toNanos(500);

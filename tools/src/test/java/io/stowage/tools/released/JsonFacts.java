@@ -75,6 +75,7 @@ final class JsonFacts {
             "cluster adopt",
             "import",
             "cluster backup",
+            "cluster restore",
             "cluster replace-member",
             "cluster transfer-leader",
             "demo",
