@@ -4,9 +4,13 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.time.Instant;
+import java.util.Locale;
 
 /** Says a result in one clear line: what is wrong, with its figures, and what to do. Used by every tool. */
 public final class ResultText {
+    private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
+    private static final int UNIT_STEP = 1024;
+
     private ResultText() {}
 
     /**
@@ -32,6 +36,32 @@ public final class ResultText {
      */
     public static String ofCode(final long code) {
         return OfferCode.text(code);
+    }
+
+    /**
+     * A size as people write it.
+     *
+     * @param bytes the size.
+     * @return as in {@code 1.5 TiB}.
+     */
+    public static String ofBytes(final long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (Math.abs(value) >= UNIT_STEP && unit < BYTE_UNITS.length - 1) {
+            value /= UNIT_STEP;
+            unit++;
+        }
+        final String figure = unit == 0 || value == Math.rint(value)
+                ? Long.toString(Math.round(value))
+                : String.format(Locale.ROOT, value >= 100 ? "%.0f" : "%.1f", value);
+        return figure + ' ' + BYTE_UNITS[unit];
+    }
+
+    /** One of two sizes that are compared: exact where both would read the same. */
+    private static String size(final long bytes, final long other) {
+        return bytes != other && ofBytes(bytes).equals(ofBytes(other))
+                ? String.format(Locale.ROOT, "%,d bytes", bytes)
+                : ofBytes(bytes);
     }
 
     private static String ofResult(final ResultCode result) {
@@ -93,7 +123,7 @@ public final class ResultText {
                 "space version " + found + " is below the last report's " + expected + "; use the current version";
             case VERSIONS_IN_FLIGHT -> "more than " + expected + " space versions are open; report the space first";
             case NOT_RESERVED ->
-                "only " + expected + " bytes are reserved and " + found
+                "only " + size(expected, found) + " are reserved and " + size(found, expected)
                         + " would be given back; give back what was reserved";
             case ROW_COUNT_MISMATCH ->
                 expected + " rows arrived and " + found + " were announced; send the report again";
@@ -112,6 +142,7 @@ public final class ResultText {
             case ALREADY_REMOVING -> "the chunk is being removed already; wait, or cancel the removal";
             case NOT_REMOVING -> "the chunk is not being removed; start its removal first";
             case SEGMENTS_LEFT -> found + " segments are still there; wait until they are moved away";
+            // In bytes: scenarios of released versions expect these words.
             case RESERVATIONS_LEFT ->
                 found + " bytes are still reserved there; wait until the extent managers have reported";
             case CAPABILITY_IN_USE ->
@@ -124,13 +155,15 @@ public final class ResultText {
             case POOL_DIFFERS -> "the chunk is registered in another pool; move it, or name that pool";
             case NODE_DIFFERS -> "a node of that address has another name or place; move it instead";
             case DISK_FULL ->
-                "the journal needs " + expected + " bytes and " + found + " are free; make room on its disk";
+                "the journal needs " + size(expected, found) + " and " + size(found, expected)
+                        + " are free; make room on its disk";
             case UNKNOWN_KEY -> "no configuration key has number " + found + "; list the configuration";
             case BAD_VALUE -> "the value " + found + " is outside its range; the nearest one allowed is " + expected;
             case LICENCE_NODES -> "the licence covers " + expected + " nodes; extend it";
             case LICENCE_CHUNKS -> "the licence covers " + expected + " chunks; extend it";
             case LICENCE_CAPACITY ->
-                "the licence covers " + expected + " bytes and it would be " + found + "; extend it";
+                "the licence covers " + size(expected, found) + " and it would be " + size(found, expected)
+                        + "; extend it";
             case LICENCE_EXPIRED -> "the licence expired at " + Instant.ofEpochMilli(found) + "; renew it";
             case MISSING_CAPABILITIES ->
                 "the software lacks the enabled capabilities 0x" + Long.toHexString(found) + "; upgrade it";
@@ -177,7 +210,8 @@ public final class ResultText {
             case REBUILD_HEADROOM ->
                 (found == 0
                                 ? "too little is left for new data"
-                                : expected + " bytes are left for new data and " + found + " were asked for")
+                                : "an extent needs " + size(found, expected) + ", and new data may take "
+                                        + (expected == 0 ? "no" : "only " + size(expected, found)) + " more")
                         + ": the rest stays free, so that what is lost can be rebuilt;"
                         + " free or add space, or lower REBUILD_HEADROOM";
             case CHUNKS_SILENT -> "it fits once silent or starting chunks keep alive; wait, and ask again";

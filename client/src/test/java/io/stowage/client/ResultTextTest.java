@@ -30,6 +30,14 @@ class ResultTextTest {
     }
 
     @Test
+    void shouldWriteSizesAsPeopleDoUnlessThatHidesTheDifference() {
+        assertThat(ResultText.of(ResultCode.NO_SPACE, Reason.REBUILD_HEADROOM, 200L << 20, 3L << 29))
+                .startsWith("an extent needs 1.5 GiB, and new data may take only 200 MiB more: ");
+        assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NOT_RESERVED, 1 << 28, (1 << 28) + 1))
+                .startsWith("only 268,435,456 bytes are reserved and 268,435,457 bytes would be");
+    }
+
+    @Test
     void shouldNameTheFigures() {
         assertThat(ResultText.of(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 9, 8))
                 .isEqualTo("incarnation 8 is older than the known 9; stop it, or start it with a higher one");

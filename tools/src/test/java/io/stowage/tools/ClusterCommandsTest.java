@@ -75,9 +75,7 @@ class ClusterCommandsTest {
         assertThat(headroom.get("losableRacks").intValue()).isEqualTo(2);
         assertThat(headroom.get("losableZones").intValue()).isZero();
         assertThat(server.run("status").text())
-                .contains(
-                        "loss      nothing is stored yet\n",
-                        "          new data may still take 2.8 TiB, until the pool is 95.0 % full\n");
+                .contains("loss      nothing is stored yet\n", "          new data may still take 2.8 TiB\n");
 
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
@@ -86,7 +84,8 @@ class ClusterCommandsTest {
         assertThat(server.run("status").text())
                 .contains(
                         "health    ok\n",
-                        "loss      if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, each on a node of its own\n");
+                        "loss      if a chunk is lost, it can be rebuilt only on a further node: extents\n",
+                        "\n          have up to 3 segments, each on a node of its own\n");
         final JsonNode loss =
                 server.run("status", "--json").json().get("headroom").get(0);
         assertThat(loss.get("widest").intValue()).isEqualTo(3);
@@ -105,7 +104,7 @@ class ClusterCommandsTest {
 
         // then
         assertThat(server.run("status").text())
-                .contains("until the pool is 95.0 % full; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)\n");
+                .containsIgnoringWhitespaces("; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
     }
 
     @Test
@@ -122,8 +121,7 @@ class ClusterCommandsTest {
         // then: it is told, whoever asks, and done
         final String warning = "warning: the pool takes no new data on its CAPACITY tier once this chunk is gone: ";
         assertThat(server.run("chunk", "remove", "3").err())
-                .startsWith(
-                        warning + "it is 105.0 % full then, and takes new data up to 95.0 %\nstowage: Remove chunk 3");
+                .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\nstowage: Remove chunk 3");
         final Cli.Result removed = server.run("chunk", "remove", "3", "--yes", "--json");
         assertThat(removed.complaint(ExitCode.OK)).startsWith(warning);
         assertThat(Cli.parse(removed.out()).get("result").stringValue()).isEqualTo("OK");
@@ -160,9 +158,8 @@ class ClusterCommandsTest {
                 .containsExactly("CHUNK_SESSION_TIMEOUT_MS");
         assertThat(server.run("chunk", "list", "--state", "LOST").text()).isEqualTo("none of 3 is like that\n");
         assertThat(server.run("pool", "list", "--rack", "r1").complaint(ExitCode.USAGE))
-                .isEqualTo(
-                        "stowage: this list has no column 'RACK', but pool, name, chunks, state, capacity, allocated,"
-                                + " full (try 'stowage pool list --help')");
+                .isEqualTo("stowage: this list has no column 'RACK', but pool, name, chunks, state, used, usable, full,"
+                        + " capacity, lost, kept, allocated (try 'stowage pool list --help')");
         assertThat(server.run("chunk", "list", "--sort", "capcity").complaint(ExitCode.USAGE))
                 .contains("; did you mean 'capacity'? (try");
     }
@@ -347,9 +344,9 @@ class ClusterCommandsTest {
         assertThat(refused.out()).isEmpty();
         assertThat(refused.complaint(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, ")
-                .contains("an extent needs 4 chunks, and only 3 are registered (3 registered, 3 in the pool, 3 in use,"
-                        + " 3 healthy, 3 not isolated, 3 with the tier, 3 with the space, 0 on nodes of their own);"
-                        + " start 'stowage agent' on more nodes; 'stowage explain --position ");
+                .contains(
+                        "an extent needs 4 nodes with >= 256 MiB above the reserve of 5 %; 3 have it; add nodes, or ask for"
+                                + " fewer replicas; 'stowage explain --position ");
         assertThat(server.run("status", "--json")
                         .json()
                         .get("capacityAllocated")
@@ -400,7 +397,7 @@ class ClusterCommandsTest {
         assertThat(json.get("extents")).hasSize(granted);
         assertThat(part.complaint(ExitCode.FAILED))
                 .startsWith("stowage: only " + String.format(Locale.ROOT, "%,d", granted)
-                        + " of 10,000 extents were reserved, PARTIAL: an extent needs 3 chunks");
+                        + " of 10,000 extents were reserved, PARTIAL: after those before it, an extent needs 3 nodes");
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
                 .containsExactly(Long.toString(3L * granted * (128 << 20)));
 
@@ -419,8 +416,9 @@ class ClusterCommandsTest {
             server.run("node", "maintenance", Integer.toString(node), "on").text();
         }
         assertThat(server.run("alloc").complaint(ExitCode.FAILED))
-                .startsWith("stowage: nothing was reserved, no chunk is usable: all 3 are in maintenance; end a"
-                        + " maintenance with 'stowage node maintenance NODE off'; 'stowage explain ");
+                .startsWith(
+                        "stowage: nothing was reserved, no chunk is usable: all 3 are in maintenance; held back: chunk 1 is on node n1 in")
+                .contains("; end a maintenance with 'stowage node maintenance NODE off'; 'stowage explain ");
 
         server.run("node", "maintenance", "1", "off").text();
         server.run("chunk", "isolate", "1", "on").text();
@@ -431,6 +429,77 @@ class ClusterCommandsTest {
         assertThat(server.run("alloc", "--pool", "flash").complaint(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, no chunk is usable: the pool has none of the 3 registered"
                         + " ones; ");
+    }
+
+    @Test
+    void shouldNameMaintenanceInTheWordsOfExplain() {
+        letChunksBeSilent();
+        server.run("node", "maintenance", "n3", "on").text();
+
+        final String refused = server.run("alloc", "--replicas", "3").complaint(ExitCode.FAILED);
+
+        final String[] both = {
+            "extent needs 3 nodes with >= 256 MiB above the reserve of 5 %; 2 have it",
+            "held back: chunk 3 is on node n3 in maintenance"
+        };
+        assertThat(refused).contains(both).contains("end a maintenance").doesNotContain("add ");
+        final String position = refused.replaceAll(".*--position (\\d+).*", "$1");
+        assertThat(Cli.run("explain", "--dir", directory.toString(), "--position", position)
+                        .text())
+                .contains(both);
+    }
+
+    @Test
+    void shouldShowOneFillEverywhereAndWithin80Columns() {
+        letChunksBeSilent();
+        server.run("alloc", "--replicas", "2", "--count", "4", "--segment-size", "220GiB", "--exclude", "3")
+                .text();
+        server.run("node", "maintenance", "n3", "on").text();
+
+        final String usable = "1.7 of 1.9 TiB usable, 90.5 %";
+        final String raw = "3 TiB raw, of which 1 TiB in maintenance, 102 GiB in reserve or stranded";
+        assertThat(server.run("health", "detail").text()).contains(usable + "; " + raw);
+        assertThat(server.run("top").text()).contains(usable, raw);
+        assertThat(server.run("status").text()).containsIgnoringWhitespaces(usable + raw);
+        assertThat(server.run("pool", "list").text()).containsPattern("1.7 TiB +1.9 TiB +90.5 % +3 TiB");
+        final JsonNode status = server.run("status", "--json").json();
+        assertThat(status.get("capacityBytes").longValue()).isEqualTo(3 * TIB);
+        assertThat(status.get("capacityFill").get("maintenanceBytes").longValue())
+                .isEqualTo(TIB);
+        assertThat(server.run("pool", "list", "--json").json().get(0).get("capacityFill"))
+                .isEqualTo(status.get("capacityFill"));
+
+        final String pool = "p".repeat(64);
+        server.run("pool", "create", pool).text();
+        server.run("chunk", "move", "3", "--pool", pool).text();
+        assertThat(server.run("status").text().lines())
+                .anyMatch(line -> line.contains(pool))
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+    }
+
+    @Test
+    void shouldShowWhatEachChunkAndNodeHolds() {
+        letChunksBeSilent();
+        server.answering("""
+                {"command":"connectEm","em":7,"incarnation":1}
+                {"command":"reportSpace","em":7,"version":5,"rows":[{"chunk":2,"tier":"CAPACITY","provision":"THICK",\
+                "priority":"NORMAL","segments":1200,"bytes":322122547200}]}
+                {"expect":{"result":"OK"}}
+                """, "scenario", "-", "--connect", "ipc").text();
+
+        assertThat(server.run("chunk", "list").text())
+                .containsPattern("0.0 % +-9.8 % +0 ")
+                .containsPattern("29.3 % +\\+19.5 % +1,200 ")
+                .endsWith("\ntotal: 3 chunks, 1,200 segments, 300 GiB allocated of 3 TiB raw\n");
+        assertThat(server.run("chunk", "list", "--node", "n1").text())
+                .contains("-9.8 %", "total: 1 chunk, 0 segments, 0 B allocated of 1 TiB raw");
+        assertThat(chunks("--sort", "-vs-mean", "--limit", "1")).containsExactly("2");
+        assertThat(server.run("node", "show", "n2").text())
+                .startsWith("node      2: n2, 10.0.0.2\nplace     zone z1, rack r2\nstate     HEALTHY\nheard     ")
+                .contains(" ago, ", "room      724 GiB free on chunks that take new data\n", "10.0.0.2:10201")
+                .doesNotContain("10.0.0.1");
+        assertThat(values(server.run("node", "show", "n2", "--json").json().get("disks"), "segments"))
+                .containsExactly("1200");
     }
 
     @Test
@@ -453,8 +522,10 @@ class ClusterCommandsTest {
 
         assertThat(refused.complaint(ExitCode.FAILED))
                 .startsWith(
-                        "stowage: nothing was reserved, NO_SPACE: 128 GiB are needed for an extent, and 76.8 GiB are left for"
-                                + " new data after those before it; the rest stays free for rebuilds; free or add space, or lower"
+                        "stowage: nothing was reserved, NO_SPACE: after those before it, an extent needs 128 GiB, and new data may take"
+                                + " only 76.8 GiB more: 51.2 GiB are missing; the rest ")
+                .contains(
+                        "stays free, so that what is lost can be rebuilt; free or add space, or lower"
                                 + " REBUILD_HEADROOM_MAX_PPM or REBUILD_HEADROOM; of the 22 extents of a request all are granted or none");
     }
 
@@ -463,7 +534,8 @@ class ClusterCommandsTest {
         final Cli.Result refused =
                 server.run("alloc", "--replicas", "3", "--thick", "--segment-size", "2TiB", "--json");
 
-        assertThat(refused.complaint(ExitCode.FAILED)).contains("only 0 are with the space");
+        assertThat(refused.complaint(ExitCode.FAILED))
+                .contains("with >= 2 TiB above the reserve of 5 %; none has it; without room: 3 chunks");
         final JsonNode json = Cli.parse(refused.out());
         assertThat(json.get("granted").intValue()).isZero();
         assertThat(json.get("funnel").get("healthy").intValue()).isEqualTo(3);

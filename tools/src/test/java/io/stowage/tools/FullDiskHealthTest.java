@@ -120,8 +120,10 @@ class FullDiskHealthTest {
                         effect + ": the disk of " + disk.root().resolve("data"),
                         "make room")
                 .containsPattern("has 2[01][0-9.]+ MiB free, 224(\\.0)? MiB are needed");
-        assertThat(Cli.run("status", "--timeout", "60", "--connect", address).out())
-                .contains(effect, room);
+        assertThat(Cli.run("status", "--timeout", "60", "--connect", address)
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains(effect, room.replaceAll("\\s+", " "));
 
         // when
         disk.free();

@@ -50,7 +50,8 @@ class ReadingCommandsTest {
         assertThat(status.get("capacityBytes").longValue()).isEqualTo(3 * TIB);
         assertThat(status.get("capacityAllocated").longValue()).isZero();
         assertThat(server.run("status").text())
-                .contains("health    ok\n", "chunks    3: 3 healthy, 3 take new data", "0 B of 3 TiB allocated");
+                .contains(
+                        "health    ok\n", "chunks    3: 3 healthy, 3 take new data", "0 B of 2.8 TiB usable, 0.0 %\n");
     }
 
     @Test
@@ -76,12 +77,16 @@ class ReadingCommandsTest {
         assertThat(ClusterCommandsTest.values(domains, "capacityBytes"))
                 .containsExactlyInAnyOrder(
                         Long.toString(3 * TIB), Long.toString(TIB), Long.toString(TIB), Long.toString(TIB));
-        assertThat(server.run("topology", "show").text().lines().map(String::strip))
+        assertThat(server.run("topology", "show")
+                        .text()
+                        .lines()
+                        .map(line -> line.strip().replaceAll(" +", " ")))
                 .startsWith(
-                        "NAME         NODES  CHUNKS  STATE    CAPACITY  ALLOCATED   FULL",
-                        "zone z1          3       3  HEALTHY     3 TiB        0 B  0.0 %",
-                        "rack r1        1       1  HEALTHY     1 TiB        0 B  0.0 %",
-                        "node n1      1       1  HEALTHY     1 TiB        0 B  0.0 %");
+                        "NAME NODES CHUNKS STATE CAPACITY ALLOCATED FULL",
+                        "zone z1 3 3 HEALTHY 3 TiB 0 B 0.0 %",
+                        "rack r1 1 1 HEALTHY 1 TiB 0 B 0.0 %",
+                        "node n1 1 1 HEALTHY 1 TiB 0 B 0.0 %",
+                        "chunk 1 :10201 1 1 HEALTHY 1 TiB 0 B 0.0 %");
         assertThat(server.run("topology", "show", "--rack", "r2", "--depth", "chunk", "--json")
                         .json())
                 .extracting(domain -> domain.get("name").stringValue())

@@ -303,8 +303,8 @@ public record Diagnosis(List<Finding> findings) {
             if (row.chunks() == 0) {
                 continue;
             }
-            final long fillable = row.allocatedBytes() + row.newBytes();
-            final double share = fillable == 0 ? 0 : (double) row.allocatedBytes() / fillable;
+            final Fill fill = Fill.of(row, seen.fleet());
+            final double share = fill.share();
             if (share >= NEARLY_FULL) {
                 (share >= FULL ? full : nearlyFull)
                         .add(InBrief.of(
@@ -312,7 +312,7 @@ public record Diagnosis(List<Finding> findings) {
                                 "takes "
                                         + (row.newBytes() == 0 ? "no" : "only " + Figures.bytes(row.newBytes()) + " of")
                                         + " new data",
-                                PoolRoom.taken(row)));
+                                fill.text()));
             }
             final @Nullable WorstLoss loss = WorstLoss.of(row, seen.losses(), seen.fleet());
             if (loss == null && !PoolRoom.isLosable(row)) {

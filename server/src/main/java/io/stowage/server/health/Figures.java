@@ -1,11 +1,10 @@
 package io.stowage.server.health;
 
+import io.stowage.client.ResultText;
 import java.util.Locale;
 
 /** Sizes, counts, times and addresses as people read them. */
 public class Figures {
-    private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
-    private static final int UNIT_STEP = 1024;
     private static final long MILLIS_PER_SECOND = 1_000;
     private static final long SECONDS_PER_MINUTE = 60;
     private static final long MINUTES_PER_HOUR = 60;
@@ -16,16 +15,7 @@ public class Figures {
 
     /** A size: as in {@code 1.5 TiB}. */
     public static String bytes(final long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (Math.abs(value) >= UNIT_STEP && unit < BYTE_UNITS.length - 1) {
-            value /= UNIT_STEP;
-            unit++;
-        }
-        final String figure = unit == 0 || value == Math.rint(value)
-                ? Long.toString(Math.round(value))
-                : String.format(Locale.ROOT, value >= 100 ? "%.0f" : "%.1f", value);
-        return figure + ' ' + BYTE_UNITS[unit];
+        return ResultText.ofBytes(bytes);
     }
 
     /** A count: as in {@code 1,234,567}. */

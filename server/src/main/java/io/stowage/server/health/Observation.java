@@ -51,6 +51,7 @@ public record Observation(
         final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
+                && status.removing() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0);
         return new Observation(
                 status,

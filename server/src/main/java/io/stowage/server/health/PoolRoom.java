@@ -13,16 +13,14 @@ public final class PoolRoom {
                 > 0;
     }
 
-    /** How far new data may fill the pool, and why not further. */
+    /** What new data may still take, and why not more. */
     public static String taken(final HeadroomRow row) {
-        final String filled =
-                "the pool is " + Figures.percent(row.allocatedBytes() + row.newBytes(), row.capacityBytes()) + " full";
         final boolean isKept = row.kept() != FailureDomain.NONE;
         if (row.newBytes() == 0) {
-            return "new data is refused: " + filled
-                    + (isKept ? ", and the rest is left for rebuilds" : ", and too few nodes have room for an extent");
+            return "new data is refused: "
+                    + (isKept ? "the rest is left for rebuilds" : "too few nodes have room for an extent");
         }
-        return "new data may still take " + Figures.bytes(row.newBytes()) + ", until " + filled
+        return "new data may still take " + Figures.bytes(row.newBytes())
                 + (isKept
                         ? "; the rest is left for rebuilds"
                         : row.configured() == FailureDomain.NONE

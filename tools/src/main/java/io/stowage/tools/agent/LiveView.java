@@ -6,6 +6,8 @@ import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.Tier;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.Version;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Table;
@@ -56,34 +58,31 @@ final class LiveView {
             return;
         }
         final ClusterStatus status = operator.status();
+        final Fill fill = Fill.of(operator.headroom(), Fleet.of(operator), row -> row.tier() == Tier.CAPACITY);
         if (terminal.isScreen()) {
             terminal.clear();
-            page(status, elapsedSeconds);
+            page(status, fill, elapsedSeconds);
         } else {
             terminal.line(String.format(
                     java.util.Locale.ROOT,
-                    "%6.0f s  position %s  %d of %d chunks healthy  %s of %s allocated (%s)",
+                    "%6.0f s  position %s  %d of %d chunks healthy  %s",
                     elapsedSeconds,
                     Text.count(status.position()),
                     status.healthy(),
                     status.chunks(),
-                    Text.bytes(status.capacityAllocated()),
-                    Text.bytes(status.capacityBytes()),
-                    Text.percent(status.capacityAllocated(), status.capacityBytes())));
+                    fill.usable()));
         }
         terminal.flush();
     }
 
-    private void page(final ClusterStatus status, final double elapsedSeconds) {
+    private void page(final ClusterStatus status, final Fill fill, final double elapsedSeconds) {
         terminal.line("Stowage " + Version.text() + "   cluster " + status.clusterId() + "   up "
                 + Text.duration((long) (elapsedSeconds * 1_000)) + "   Ctrl-C ends it");
         terminal.line("server  " + server.context().directory() + "   shared memory"
                 + (server.endpoint() == null ? "" : " and UDP " + server.endpoint()));
         terminal.line("log     position " + Text.count(status.position()) + "   " + Text.count(status.commands())
                 + " commands");
-        terminal.line("space   " + Text.bar(status.capacityAllocated(), status.capacityBytes(), BAR_WIDTH) + ' '
-                + Text.bytes(status.capacityAllocated()) + " of " + Text.bytes(status.capacityBytes())
-                + " allocated (" + Text.percent(status.capacityAllocated(), status.capacityBytes()) + ")");
+        terminal.line("space   " + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());
         terminal.line("");
         chunks();
         extentManagers();

@@ -9,6 +9,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Column;
+import io.stowage.tools.output.ListOptions;
 import io.stowage.tools.output.Listing;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Looking at chunks. */
@@ -29,8 +31,8 @@ final class ChunkLists {
 
     private ChunkLists() {}
 
-    private static Listing<ChunkRow> listing(
-            final List<ChunkRow> rows, final Fleet fleet, final BlockingOperator operator) {
+    static Listing<ChunkRow> listing(
+            final List<ChunkRow> rows, final Fleet fleet, final ChunkLoads loads, final BlockingOperator operator) {
         final long nowMs = operator.status().timeMs();
         final Map<Integer, SilentChunk> silent = rows.stream().anyMatch(row -> row.health() == Health.DISCONNECTED)
                 ? operator.silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
@@ -45,7 +47,9 @@ final class ChunkLists {
                 Column.ago("HEARD", ChunkRow::lastKeepAliveMs, nowMs).minor(3),
                 Column.size("CAPACITY", ChunkRow::capacityBytes),
                 Column.size("ALLOCATED", ChunkRow::capacityAllocated),
-                Column.share("FULL", ChunkRow::capacityAllocated, ChunkRow::capacityBytes)));
+                Column.share("FULL", ChunkRow::capacityAllocated, ChunkRow::capacityBytes),
+                Column.difference("VS MEAN", loads::fromMeanPpm).minor(1),
+                Column.count("SEGMENTS", loads::segments).minor(1)));
         if (rows.stream().anyMatch(row -> row.performanceBytes() > 0)) {
             columns.add(Column.size("PERFORMANCE", ChunkRow::performanceBytes).minor(4));
             columns.add(Column.size("PERFORMANCE ALLOCATED", ChunkRow::performanceAllocated)
@@ -58,14 +62,16 @@ final class ChunkLists {
         // The server has them in the order in which they came back.
         final List<ChunkRow> byId =
                 rows.stream().sorted(Comparator.comparingInt(ChunkRow::chunk)).toList();
-        return new Listing<>(byId, row -> json(row, silent.get(row.chunk()), fleet), columns, NONE);
+        return new Listing<>(byId, row -> json(row, silent.get(row.chunk()), fleet, loads), columns, NONE);
     }
 
     private static Map<String, @Nullable Object> json(
-            final ChunkRow row, final @Nullable SilentChunk silent, final Fleet fleet) {
+            final ChunkRow row, final @Nullable SilentChunk silent, final Fleet fleet, final ChunkLoads loads) {
         final Map<String, @Nullable Object> json = Rows.chunk(row, silent);
         json.put("nodeName", fleet.nodeName(row.node()));
         json.put("poolName", fleet.poolName(row.pool()));
+        json.put("segments", loads.segments(row));
+        loads.fromMeanPpm(row).ifPresent(ppm -> json.put("fromMeanPpm", ppm));
         return json;
     }
 
@@ -108,12 +114,22 @@ final class ChunkLists {
     }
 
     /** All chunks. */
-    @Command(name = "list", description = "List all chunks.")
-    static final class ListChunks extends TableCommand {
+    @Command(
+            name = "list",
+            description =
+                    "List all chunks, with their segments, how far each is from the mean fill of its pool, and a total.")
+    static final class ListChunks extends ListCommand {
+        @Mixin
+        private ListOptions chosen = new ListOptions();
+
         @Override
-        protected Listing<?> listing(final BlockingOperator operator) {
+        protected Page page(final BlockingOperator operator) {
             final Fleet fleet = Fleet.of(operator);
-            return ChunkLists.listing(fleet.chunks(), fleet, operator);
+            final ChunkLoads loads = new ChunkLoads(fleet.chunks(), operator.space());
+            final Listing<ChunkRow> shown = chosen.apply(listing(fleet.chunks(), fleet, loads, operator));
+            return shown.rows().isEmpty()
+                    ? shown
+                    : Page.of(shown.json(), look -> shown.text(look) + "\ntotal: " + loads.total(shown.rows()));
         }
     }
 
@@ -142,10 +158,11 @@ final class ChunkLists {
             final ChunkRow found = FleetSearch.chunk(fleet, chunk);
             final List<SpaceRow> spaceRows = operator.space(chunk);
             final Removal removal = Removal.of(operator, chunk);
-            final Map<String, @Nullable Object> json = json(found, null, fleet);
+            final ChunkLoads loads = new ChunkLoads(fleet.chunks(), spaceRows);
+            final Map<String, @Nullable Object> json = json(found, null, fleet, loads);
             json.put("space", spaceRows.stream().map(Rows::space).toList());
             json.put("removal", removal.json());
-            final Listing<ChunkRow> state = listing(List.of(found), fleet, operator);
+            final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
             return Page.of(
                     json,
                     look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nRemoval: "

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Quantity;
 import io.stowage.tools.output.Candidates;
@@ -107,7 +108,7 @@ public final class NodeCommand extends Group {
     }
 
     /** One node. */
-    @Command(name = "show", description = "Show one node.")
+    @Command(name = "show", description = "Show one node: its place, state, last keepalive, room, and its chunks.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -116,8 +117,9 @@ public final class NodeCommand extends Group {
         protected Page page(final BlockingOperator operator) {
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
-            final Listing<NodeRow> listing = listing(List.of(found), operator.chunks());
-            return Page.of(listing.member().apply(found), listing::text);
+            final Fleet fleet = Fleet.of(operator);
+            return NodePage.of(
+                    found, listing(List.of(found), fleet.chunks()).member().apply(found), fleet, operator);
         }
     }
 

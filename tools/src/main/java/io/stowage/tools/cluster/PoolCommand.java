@@ -1,16 +1,10 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
-import io.stowage.client.blocking.PoolRow;
-import io.stowage.tools.output.Column;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Listing;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -29,29 +23,7 @@ public final class PoolCommand extends Group {
     static final class ListPools extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
-            final Map<Integer, Usage> usage = Usage.by(operator.chunks(), ChunkRow::pool);
-            final Function<PoolRow, Usage> used = pool -> usage.getOrDefault(pool.pool(), Usage.NONE);
-            return new Listing<>(
-                    operator.pools(),
-                    pool -> json(pool, used.apply(pool)),
-                    List.of(
-                            Column.<PoolRow>figure("POOL", PoolRow::pool).or(pool -> List.of(pool.name())),
-                            Column.word("NAME", PoolRow::name),
-                            Column.figure("CHUNKS", PoolRow::chunks),
-                            Column.word("STATE", pool -> used.apply(pool).state()),
-                            Column.size("CAPACITY", pool -> used.apply(pool).capacityBytes()),
-                            Column.size("ALLOCATED", pool -> used.apply(pool).capacityAllocated()),
-                            Column.share(
-                                    "FULL",
-                                    pool -> used.apply(pool).capacityAllocated(),
-                                    pool -> used.apply(pool).capacityBytes())),
-                    "no storage pools");
-        }
-
-        private static Map<String, @Nullable Object> json(final PoolRow pool, final Usage usage) {
-            final Map<String, @Nullable Object> json = Rows.pool(pool);
-            usage.addSpace(json);
-            return json;
+            return PoolList.of(Fleet.of(operator), operator.headroom());
         }
     }
 

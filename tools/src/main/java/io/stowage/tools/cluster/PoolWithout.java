@@ -66,8 +66,6 @@ final class PoolWithout {
     }
 
     private String warning(final HeadroomRow room, final int widest) {
-        final long capacityBytes =
-                left.stream().mapToLong(chunk -> capacity(chunk, room.tier())).sum();
         final long fillableBytes = fillable(room.tier(), Math.max(1, widest));
         if (fillableBytes > room.allocatedBytes()) {
             return "";
@@ -75,8 +73,8 @@ final class PoolWithout {
         return "the pool takes no new data on its " + room.tier() + " tier once this chunk is gone: "
                 + (fillableBytes == 0
                         ? "too few nodes are left for extents of " + Text.count(widest, "segment")
-                        : "it is " + Text.percent(room.allocatedBytes(), capacityBytes)
-                                + " full then, and takes new data up to " + Text.percent(fillableBytes, capacityBytes));
+                        : "it holds " + Text.bytes(room.allocatedBytes()) + ", and " + Text.bytes(fillableBytes)
+                                + " are usable then");
     }
 
     /** How much new data may fill in all; 0: an extent finds too few nodes. */

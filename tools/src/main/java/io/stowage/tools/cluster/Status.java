@@ -6,7 +6,9 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.Tier;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.WorstLoss;
@@ -24,6 +26,10 @@ import picocli.CommandLine.Command;
 @Command(name = "status", description = "Health and space of the cluster at a glance.")
 public final class Status extends ListCommand {
     private static final int BAR_WIDTH = 30;
+    private static final int WIDTH = 80;
+
+    /** Columns of the word that begins a line. */
+    private static final int HEAD = 10;
 
     /** Made by picocli. */
     public Status() {}
@@ -45,6 +51,8 @@ public final class Status extends ListCommand {
         final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, seen.losses(), rules);
         json.putAll(diagnosis.page());
         json.put("maintenance", maintained);
+        json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
+        json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
         return Page.of(json, text(seen, stranded(operator, usable), rules, diagnosis, maintained));
     }
 
@@ -76,16 +84,14 @@ public final class Status extends ListCommand {
         final List<String> lines = new ArrayList<>();
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
-        lines.add("chunks    " + s.chunks() + ": " + s.healthy() + " healthy, " + s.eligible() + " take new data, "
-                + s.disconnected() + " disconnected, " + s.lost() + " lost, " + maintained + " in maintenance, "
-                + Math.max(0, s.isolated() - maintained) + " isolated, " + s.removing() + " removing");
+        lines.add("chunks    " + chunks(s, maintained));
         lines.add("topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
                 + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
                 + (s.topologyStable() ? "" : "; not stable yet: it changed less than TOPOLOGY_STABLE_MS ago"));
         lines.add("clients   " + Text.count(s.ems(), "extent manager"));
-        lines.add("capacity  " + tier(s.capacityAllocated(), s.capacityBytes()));
+        addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
         if (s.performanceBytes() > 0) {
-            lines.add("perform.  " + tier(s.performanceAllocated(), s.performanceBytes()));
+            addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
         }
         if (fullDisk != null) {
             lines.add(
@@ -108,7 +114,21 @@ public final class Status extends ListCommand {
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));
         lines.add("rules     " + rules(rules));
-        return String.join("\n", lines);
+        return lines.stream()
+                .map(line -> Text.wrap(line.substring(0, HEAD), line.substring(HEAD), WIDTH))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Of what is amiss, only what there is. */
+    private static String chunks(final ClusterStatus s, final int maintained) {
+        return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
+                + " take new data" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
+                + some(maintained, "in maintenance") + some(s.isolated() - maintained, "isolated")
+                + some(s.removing(), "removing");
+    }
+
+    private static String some(final long count, final String state) {
+        return count > 0 ? ", " + Text.count(count) + ' ' + state : "";
     }
 
     /** Whoever holds a level back runs an older program, or was told to hold it. */
@@ -137,8 +157,12 @@ public final class Status extends ListCommand {
         diagnosis.findings().forEach(finding -> lines.add("          " + finding.text()));
     }
 
-    private static String tier(final long allocated, final long capacity) {
-        return Text.bar(allocated, capacity, BAR_WIDTH) + ' ' + Text.bytes(allocated) + " of " + Text.bytes(capacity)
-                + " allocated (" + Text.percent(allocated, capacity) + ")";
+    private static Fill fill(final Observation seen, final Tier tier) {
+        return Fill.of(seen.headroom(), seen.fleet(), row -> row.tier() == tier);
+    }
+
+    private static void addFill(final List<String> lines, final String head, final Fill fill) {
+        lines.add(head + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());
+        lines.add(" ".repeat(HEAD) + fill.raw());
     }
 }

@@ -7,6 +7,7 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Column;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param recovery as old as the look.
  */
 record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery recovery) {
-    private static final int BAR_WIDTH = 20;
+    private static final int BAR_WIDTH = 16;
     private static final int FINDINGS = 4;
     private static final int LISTED = 20;
 
@@ -52,6 +53,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
         json.put(
                 "missing",
                 seen.recovery().stream().mapToLong(row -> row.missing()).sum());
+        json.put("fill", fill().json());
         json.put("repositions", seen.steering().repositions());
         json.put(
                 "worstNodes",
@@ -84,8 +86,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
 
     private List<String> head(final Look look) {
         final Level level = Diagnosis.of(seen).level();
-        final long allocated = status.capacityAllocated() + status.performanceAllocated();
-        final long capacity = status.capacityBytes() + status.performanceBytes();
+        final Fill fill = fill();
         return List.of(
                 "health    " + HealthCommand.text(level, look.hasColour()) + "   "
                         + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
@@ -100,15 +101,20 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
                                 + Text.count(status.ems(), "extent manager"),
                         look),
                 cut(
-                        "space     " + Text.bar(allocated, capacity, BAR_WIDTH) + ' ' + Text.bytes(allocated) + " of "
-                                + Text.bytes(capacity) + " (" + Text.percent(allocated, capacity) + "), "
-                                + (rates.allocated() < 0 ? "" : "+") + Text.bytes(rates.allocated()) + "/s",
+                        "space     " + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable()
+                                + ", " + (rates.allocated() < 0 ? "" : "+") + Text.bytes(rates.allocated()) + "/s",
                         look),
+                cut("          " + fill.raw(), look),
                 cut(
                         "load      " + Text.count(rates.commands()) + " commands/s, " + Text.bytes(rates.logBytes())
                                 + "/s of log",
                         look),
                 cut("recovery  " + recovery.brief(), look));
+    }
+
+    /** Of all pools and both tiers. */
+    private Fill fill() {
+        return Fill.of(seen.headroom(), seen.fleet(), row -> true);
     }
 
     /** A line that goes on below would push the last ones off the screen. */

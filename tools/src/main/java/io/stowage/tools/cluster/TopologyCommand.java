@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,11 +34,11 @@ public final class TopologyCommand extends Group {
     /** Made by picocli. */
     public TopologyCommand() {}
 
-    /** The tree of zones, racks, bricks and nodes. */
+    /** The tree of zones, racks, bricks, nodes and chunks. */
     @Command(
             name = "show",
             description = {
-                "Show zones, racks, bricks and nodes as a tree, with what they have and hold.",
+                "Show zones, racks, bricks, nodes and chunks as a tree, sorted by name, with what they have and hold.",
                 "Options that choose rows choose chunks here, and the sums are theirs. --sort puts those into order that stand below the same place."
             })
     static final class Show extends ListCommand {
@@ -48,7 +49,7 @@ public final class TopologyCommand extends Group {
                 names = "--depth",
                 paramLabel = "LEVEL",
                 description =
-                        "Down to: ${COMPLETION-CANDIDATES}. Default: NODE; on a screen less where that is more than "
+                        "Down to: ${COMPLETION-CANDIDATES}. Default: CHUNK; on a screen less where that is more than "
                                 + MANY + " lines.")
         private @Nullable Depth depth;
 
@@ -67,9 +68,9 @@ public final class TopologyCommand extends Group {
             final List<Branch> lines = lines(leaves.rows(), shown);
             final Listing<Branch> tree =
                     new Listing<>(chosen.first(lines), branch -> Map.of(), TopologyTree.COLUMNS, "");
-            final String more = depth == null && shown != Depth.NODE
-                    ? "\n" + Text.count(nodes(leaves.rows()), "node")
-                            + " in all; --depth NODE shows them, --rack RACK those of one"
+            final String more = depth == null && shown != Depth.CHUNK
+                    ? "\n--depth CHUNK shows all chunks of the " + Text.count(nodes(leaves.rows()), "node")
+                            + ", --rack RACK those of one rack"
                     : "";
             return Page.of(json, look -> tree.text(look) + more);
         }
@@ -80,10 +81,11 @@ public final class TopologyCommand extends Group {
 
         /** In a file nothing is left out. */
         private Depth readable(final List<Leaf> leaves) {
-            if (!terminal().isScreen() || lines(leaves, Depth.NODE).size() <= MANY) {
-                return Depth.NODE;
-            }
-            return lines(leaves, Depth.RACK).size() <= MANY ? Depth.RACK : Depth.ZONE;
+            return Stream.of(Depth.CHUNK, Depth.NODE, Depth.RACK)
+                    .filter(down ->
+                            !terminal().isScreen() || lines(leaves, down).size() <= MANY)
+                    .findFirst()
+                    .orElse(Depth.ZONE);
         }
 
         private static long nodes(final List<Leaf> leaves) {

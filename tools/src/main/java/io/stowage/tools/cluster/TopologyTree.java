@@ -3,7 +3,9 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.tools.output.Column;
+import io.stowage.tools.output.NaturalOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,7 @@ final class TopologyTree {
     /**
      * Draws a tree.
      *
-     * @param order of what stands below the same place.
+     * @param order of what stands below the same place; it gets them sorted by name.
      */
     static List<Branch> of(final List<Leaf> leaves, final Depth depth, final UnaryOperator<List<Branch>> order) {
         final TopologyTree tree = new TopologyTree(depth, order);
@@ -86,6 +88,7 @@ final class TopologyTree {
                 branches.add(branch(indent, name(level, there.getFirst()), there));
             }
         });
+        branches.sort(Comparator.comparing(Branch::name, NaturalOrder::compare));
         for (final Branch branch : order.apply(branches)) {
             lines.add(branch);
             if (level != Depth.CHUNK) {

@@ -305,6 +305,6 @@ final class ExplanationText {
     }
 
     private void line(final String lead, final String text) {
-        lines.add(Words.wrap(lead, text, WIDTH));
+        lines.add(Text.wrap(lead, text, WIDTH));
     }
 }

@@ -117,15 +117,9 @@ final class RefusalWords {
     private static List<String> headroom(final Item item) {
         final Headroom kept = item.headroom();
         final List<String> lines = new ArrayList<>();
-        lines.add("extent " + item.extents().size() + " needs " + Text.bytes(item.found())
-                + ", and new data may take "
-                + (item.expected() == 0
-                        ? "no more"
-                        : "only " + Text.bytes(item.expected()) + " more: " + Text.bytes(item.found() - item.expected())
-                                + " are missing"));
+        lines.add("extent " + item.extents().size() + ' ' + MissingWords.beyondHeadroom(item.found(), item.expected()));
         if (kept != null && kept.keptBytes() > 0) {
-            lines.add("the other " + Text.bytes(kept.keptBytes())
-                    + " of room stay free, so that what is lost can be rebuilt");
+            lines.add(MissingWords.kept(kept.keptBytes()));
         }
         return lines;
     }
@@ -142,7 +136,7 @@ final class RefusalWords {
             funnel.heldBack().forEach(held -> unusable.add(held.adminState(), held.health(), held.isMaintenance()));
             lines.add(unusable.why(funnel.registered()));
             if (!funnel.heldBack().isEmpty()) {
-                lines.add("held back: " + Words.heldBack(funnel.heldBack()));
+                lines.add(MissingWords.heldBack(funnel.heldBack()));
             }
             return lines;
         }
@@ -155,15 +149,14 @@ final class RefusalWords {
         final String extent = asked.extents() == 1
                 ? isReposition ? "it" : "the extent"
                 : "extent " + item.extents().size() + " of " + Text.count(asked.extents());
-        lines.add(extent + " needs " + needed + " " + others + (needed == 1 ? unit : unit + "s") + " with >= "
-                + Text.bytes(asked.segmentBytes()) + " " + above(explanation, asked) + "; "
-                + (have == 0 ? "none has" : have + (have == 1 ? " has" : " have")) + " it");
+        lines.add(extent + " needs " + needed + " " + others + (needed == 1 ? unit : unit + "s") + ' '
+                + withRoom(explanation, asked) + "; " + MissingWords.have(have));
         final String lacks = lacks(funnel);
         if (!lacks.isEmpty()) {
             lines.add(lacks);
         }
         if (!funnel.heldBack().isEmpty()) {
-            lines.add("held back: " + Words.heldBack(funnel.heldBack()));
+            lines.add(MissingWords.heldBack(funnel.heldBack()));
         }
         if (!asked.excluded().isEmpty() && funnel.space() > funnel.spread()) {
             lines.add((funnel.space() - funnel.spread())
@@ -181,15 +174,15 @@ final class RefusalWords {
         };
     }
 
-    private static String above(final Explanation explanation, final Asked asked) {
+    private static String withRoom(final Explanation explanation, final Asked asked) {
         final boolean protects = asked.purpose() == io.stowage.codecs.Purpose.TEMPORARY
                 || explanation.reposition() == io.stowage.codecs.RepositionKind.RECOVER;
-        return "above the reserve of "
-                + Words.share(
-                        protects
-                                ? explanation.rules().protectPpm()
-                                : explanation.rules().headroomPpm())
-                + (asked.provision() == Provision.THIN ? " and within the limits of thin data" : "");
+        return MissingWords.withRoom(
+                asked.segmentBytes(),
+                protects
+                        ? explanation.rules().protectPpm()
+                        : explanation.rules().headroomPpm(),
+                asked.provision() == Provision.THIN);
     }
 
     private static String lacks(final Funnel funnel) {

@@ -14,15 +14,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Parts of sentences about placement. */
 final class Words {
     private static final int PERCENT = 100;
     private static final int PPM_PER_PERCENT = 10_000;
-    private static final char NO_BREAK = '\u00A0';
-    private static final Pattern UNIT = Pattern.compile("(\\d) (B|[KMGTPE]iB|%)");
 
     private Words() {}
 
@@ -192,39 +189,23 @@ final class Words {
         final int shown = Math.min(all.size(), 8);
         return all.stream()
                         .limit(shown)
-                        .map(held -> "chunk " + held.chunk() + " "
-                                + (held.adminState() != AdminState.IN_USE
-                                        ? "is " + held.adminState()
-                                        : held.health() != Health.HEALTHY
-                                                ? "is " + held.health()
-                                                : held.isMaintenance()
-                                                        ? "is on node " + nodeOf(held) + " in maintenance"
-                                                        : "is isolated"))
+                        .map(held -> "chunk " + held.chunk() + " is " + state(held))
                         .collect(Collectors.joining(", "))
                 + (all.size() > shown ? " and " + (all.size() - shown) + " more" : "");
     }
 
-    private static String nodeOf(final HeldBack held) {
-        return held.nodeName().isEmpty() ? String.valueOf(held.node()) : held.nodeName();
+    /** Maintenance is named whatever else holds: a node that reboots is silent too. */
+    private static String state(final HeldBack held) {
+        final String own = held.adminState() != AdminState.IN_USE
+                ? held.adminState().name()
+                : held.health() != Health.HEALTHY ? held.health().name() : "";
+        if (held.isMaintenance()) {
+            return (own + " on node " + nodeOf(held) + " in maintenance").strip();
+        }
+        return own.isEmpty() ? "isolated" : own;
     }
 
-    /** Breaks a line at spaces, the lines after the first under the first word behind the indent. */
-    static String wrap(final String lead, final String text, final int width) {
-        final StringBuilder lines = new StringBuilder(lead);
-        int column = lead.length();
-        boolean isFirst = true;
-        // A figure and its unit stay together.
-        for (final String word :
-                UNIT.matcher(text).replaceAll("$1" + NO_BREAK + "$2").split(" ", -1)) {
-            if (!isFirst && column + 1 + word.length() > width) {
-                lines.append('\n').append(" ".repeat(lead.length()));
-                column = lead.length();
-                isFirst = true;
-            }
-            lines.append(isFirst ? "" : " ").append(word);
-            column += (isFirst ? 0 : 1) + word.length();
-            isFirst = false;
-        }
-        return lines.toString().replace(NO_BREAK, ' ');
+    private static String nodeOf(final HeldBack held) {
+        return held.nodeName().isEmpty() ? String.valueOf(held.node()) : held.nodeName();
     }
 }

@@ -3,6 +3,7 @@ package io.stowage.tools.output;
 import io.stowage.tools.config.Quantity;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,16 @@ public record Column<T>(
                 row -> Text.percent(part.applyAsLong(row), whole.applyAsLong(row)));
     }
 
+    /** A column of differences between shares, in ppm; a row without one sorts first. */
+    public static <T> Column<T> difference(final String title, final Function<T, OptionalLong> ppm) {
+        return amount(title, Quantity.SHARE, row -> ppm.apply(row).orElse(Long.MIN_VALUE), row -> {
+            final OptionalLong value = ppm.apply(row);
+            return value.isEmpty()
+                    ? "-"
+                    : String.format(Locale.ROOT, "%+.1f %%", Math.round(value.getAsLong() / 1e3) / 1e1);
+        });
+    }
+
     /**
      * A column that tells how long ago something was.
      *
@@ -115,6 +126,6 @@ public record Column<T>(
         final Object right = value.apply(other);
         return left instanceof Number a && right instanceof Number b
                 ? Long.compare(a.longValue(), b.longValue())
-                : String.CASE_INSENSITIVE_ORDER.compare(String.valueOf(left), String.valueOf(right));
+                : NaturalOrder.compare(String.valueOf(left), String.valueOf(right));
     }
 }

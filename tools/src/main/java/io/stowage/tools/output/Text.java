@@ -4,10 +4,28 @@ import io.stowage.server.health.Figures;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Quantity;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The figures of findings, and those that only the command line writes or reads. */
 public final class Text extends Figures {
+    private static final char NO_BREAK = '\u00A0';
+    private static final Pattern UNIT = Pattern.compile("(\\d) (B|[KMGTPE]iB|%)");
+
     private Text() {}
+
+    /** Breaks a line at spaces, the lines after the first under the first word behind the lead. A word that no line holds is cut. */
+    public static String wrap(final String lead, final String text, final int width) {
+        final int room = width - lead.length();
+        final StringBuilder lines = new StringBuilder(lead);
+        // A figure and its unit stay together.
+        String rest = UNIT.matcher(text).replaceAll("$1" + NO_BREAK + "$2");
+        while (rest.length() > room) {
+            final int blank = rest.lastIndexOf(' ', room);
+            lines.append(rest, 0, blank < 0 ? room : blank).append('\n').append(" ".repeat(lead.length()));
+            rest = rest.substring(blank < 0 ? room : blank + 1);
+        }
+        return lines.append(rest).toString().replace(NO_BREAK, ' ');
+    }
 
     /**
      * A size that a person wrote.

@@ -149,8 +149,15 @@ public final class Alloc extends ClientCommand {
             final AllocatedItem item = allocation.items().getFirst();
             reserved = reserved.and(item);
             if (item.result() != ResultCode.OK) {
-                final RefusalText text =
-                        new RefusalText(operator, poolId, spaceClass, told, count, partial, !exclude.isEmpty());
+                final RefusalText text = new RefusalText(
+                        operator,
+                        poolId,
+                        spaceClass,
+                        told,
+                        purpose(),
+                        count,
+                        partial,
+                        !exclude.isEmpty() || !existing.isEmpty());
                 throw refused(
                         operator,
                         reserved,

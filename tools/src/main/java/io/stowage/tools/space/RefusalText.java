@@ -3,19 +3,21 @@ package io.stowage.tools.space;
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.Funnel;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.Outcome;
-import io.stowage.codecs.Isolation;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.WorstLoss;
-import io.stowage.tools.explain.UnusableChunks;
+import io.stowage.tools.explain.MissingWords;
 import io.stowage.tools.output.Text;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ record RefusalText(
         int pool,
         ClassOptions spaceClass,
         Resiliency.Told resiliency,
+        Purpose purpose,
         int count,
         boolean isPartial,
         boolean hasExcluded) {
@@ -44,33 +47,63 @@ record RefusalText(
         final String tellsMore = outcome.position() > 0
                 ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
                 : "";
-        if (Refusals.passes(item.reason())) {
-            return item.result() + ": " + ResultText.of(item.result(), item.reason(), 0, 0) + tellsMore;
-        }
+        final boolean passes = Refusals.passes(item.reason());
+        final String missing;
+        final String remedy;
         if (outcome.reason() == Reason.REBUILD_HEADROOM) {
-            return item.result() + ": " + Text.bytes(outcome.found()) + " are needed for an extent, and "
-                    + Text.bytes(outcome.expected()) + " are left for new data"
-                    + (asked > 1 ? " after those before it" : "") + headroom()
-                    + allOrNone(item, had) + tellsMore;
-        }
-        if (!isExplainedByFunnel(item.result(), outcome.reason())) {
+            missing = (asked > 1 ? "after those before it, " : "") + "an extent "
+                    + MissingWords.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
+            remedy = "free or add space, or lower "
+                    + (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
+                    + "REBUILD_HEADROOM";
+        } else if (isExplainedByFunnel(item.result(), outcome.reason())) {
+            final List<ConfigRow> config = operator.config();
+            final MissingChunks chunks = new MissingChunks(
+                    Fleet.of(operator),
+                    poolId(),
+                    spaceClass.tier(),
+                    item.funnel(),
+                    resiliency.segments(),
+                    value(config, ConfigKey.MIN_SPREAD) != 0,
+                    hasExcluded);
+            final boolean isBehindOthers =
+                    asked > 1 && item.funnel().space() < item.funnel().tier();
+            missing = (isBehindOthers ? "after those before it, " : "") + chunks.why(withRoom(config, item));
+            remedy = chunks.remedy(item.reason());
+        } else {
             return item.result() + ": "
                     + ResultText.of(outcome.result(), outcome.reason(), outcome.expected(), outcome.found())
                     + allOrNone(item, had)
                     + tellsMore;
         }
-        if (item.funnel().notIsolated() == 0) {
-            final UnusableChunks unusable = unusable();
-            return unusable.why(item.funnel().registered()) + "; "
-                    + unusable.remedy(item.funnel().registered()) + tellsMore;
-        }
-        return item.result() + ": "
-                + of(item.funnel(), resiliency.segments(), asked > 1)
-                + allOrNone(item, had) + tellsMore;
+        // Where nothing is usable the result's name would mislead: it is not space that is missing.
+        return (item.funnel().notIsolated() == 0 && outcome.reason() == Reason.NONE ? "" : item.result() + ": ")
+                + missing + "; "
+                + (passes ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, had))
+                + tellsMore;
+    }
+
+    private String withRoom(final List<ConfigRow> config, final AllocatedItem item) {
+        return MissingWords.withRoom(
+                item.segmentBytes(),
+                value(
+                        config,
+                        purpose == Purpose.TEMPORARY ? ConfigKey.HEADROOM_PROTECT_PPM : ConfigKey.HEADROOM_NEW_PPM),
+                spaceClass.provision() == Provision.THIN);
+    }
+
+    private static long value(final List<ConfigRow> config, final ConfigKey key) {
+        return config.stream()
+                .filter(row -> row.key() == key)
+                .mapToLong(ConfigRow::value)
+                .sum();
     }
 
     private String allOrNone(final AllocatedItem item, final int had) {
-        return count > 1 && !isPartial && item.result() == ResultCode.NO_SPACE
+        return count > 1
+                        && !isPartial
+                        && item.result() == ResultCode.NO_SPACE
+                        && item.funnel().notIsolated() > 0
                 ? "; of the " + Text.count(count)
                         + " extents of a request all are granted or none: ask for fewer" + fitting(had)
                         + ", or take what fits with --partial"
@@ -92,32 +125,25 @@ record RefusalText(
                 .orElse("");
     }
 
-    /** Why a pool takes no more new data though it has room, and what helps: clauses that go on after what is left. */
+    /** Why a pool takes no more new data though it has room: clauses that go on after what is left. */
     private String headroom() {
         final int id = poolId();
         final List<LossRow> losses = operator.worstLosses();
         final Fleet fleet = Fleet.of(operator);
-        final String settings = (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
-                + "REBUILD_HEADROOM";
         return operator.headroom().stream()
-                        .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                        .map(row -> loss(WorstLoss.of(row, losses, fleet)))
-                        .collect(Collectors.joining("", "; the rest stays free for rebuilds", ""))
-                + "; free or add space, or lower " + settings;
+                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                .map(row -> kept(row) + loss(WorstLoss.of(row, losses, fleet)))
+                .collect(Collectors.joining());
+    }
+
+    private static String kept(final HeadroomRow row) {
+        return row.keptBytes() == 0
+                ? "; the rest stays free, so that what is lost can be rebuilt"
+                : "; " + MissingWords.kept(row.keptBytes());
     }
 
     private static String loss(final @Nullable WorstLoss loss) {
         return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
-    }
-
-    private UnusableChunks unusable() {
-        final int id = poolId();
-        final UnusableChunks unusable = new UnusableChunks();
-        operator.chunks().stream()
-                .filter(chunk -> chunk.pool() == id)
-                .forEach(chunk ->
-                        unusable.add(chunk.adminState(), chunk.health(), chunk.isolation() == Isolation.MAINTENANCE));
-        return unusable;
     }
 
     /** Chunks were counted where some lacked; what cannot be meant and what is kept for a rebuild has a reason of its own. */
@@ -128,46 +154,5 @@ record RefusalText(
 
     private int poolId() {
         return pool == 0 ? operator.pools().getFirst().pool() : pool;
-    }
-
-    /** A filter of the placement: what is left after it, and what to do where that is too little. */
-    private record Step(String name, long left, String advice) {}
-
-    /** Of the extent that did not fit: those before it in the request have taken their space by then. */
-    static String of(final Funnel funnel, final int segments, final boolean isOneOfMany) {
-        final List<Step> steps = List.of(
-                new Step("registered", funnel.registered(), "start 'stowage agent' on more nodes"),
-                new Step("in the pool", funnel.inPool(), "put more chunks into the pool, or name another with --pool"),
-                new Step("in use", funnel.inUse(), "add chunks, or cancel a removal"),
-                new Step("healthy", funnel.healthy(), "see 'stowage chunk list' for those that are not"),
-                new Step("not isolated", funnel.notIsolated(), "end a maintenance or an isolation"),
-                new Step("with the tier", funnel.tier(), "choose the other --tier"),
-                new Step("with the space", funnel.space(), "ask for less, give something back, or add chunks"),
-                new Step(
-                        "on nodes of their own",
-                        funnel.spread(),
-                        "add nodes, ask for fewer replicas, or let replicas share a node:"
-                                + " stowage config set MIN_SPREAD CHUNK"));
-        final List<String> counts = new ArrayList<>();
-        Step tooFew = steps.getLast();
-        boolean isFound = false;
-        for (final Step step : steps) {
-            counts.add(step.left() + " " + step.name());
-            if (!isFound && step.left() < segments) {
-                tooFew = step;
-                isFound = true;
-            }
-        }
-        final boolean isSpread = tooFew.equals(steps.getLast());
-        return (isFound && isSpread
-                        ? "an extent needs " + segments
-                                + " chunks on nodes of their own, and not as many nodes have one"
-                        : isFound
-                                ? "an extent needs " + segments + (segments == 1 ? " chunk" : " chunks") + ", and "
-                                        + (isOneOfMany ? "behind those before it " : "") + "only " + tooFew.left()
-                                        + (tooFew.left() == 1 ? " is " : " are ") + tooFew.name()
-                                : "the chunks filled up on the way")
-                + " (" + String.join(", ", counts) + "); "
-                + (isFound ? tooFew.advice() : "ask for fewer extents, or take what fits with --partial");
     }
 }

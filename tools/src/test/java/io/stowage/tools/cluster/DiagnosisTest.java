@@ -125,16 +125,11 @@ class DiagnosisTest {
     void shouldSayInTimeThatItFillsUp() {
         seen.headroom = room(9 * TIB, TIB);
         assertThat(seen.diagnosis().findings())
-                .containsExactly(
-                        Finding.of(
-                                HealthCode.POOL_NEARLY_FULL,
-                                "pool default, CAPACITY, takes only 1 TiB of new data",
-                                List.of(
-                                        new Concern(
-                                                "pool",
-                                                1,
-                                                "default, CAPACITY",
-                                                "new data may still take 1 TiB, until the pool is 100.0 % full; the rest is left for rebuilds"))));
+                .containsExactly(Finding.of(
+                        HealthCode.POOL_NEARLY_FULL,
+                        "pool default, CAPACITY, takes only 1 TiB of new data",
+                        List.of(new Concern(
+                                "pool", 1, "default, CAPACITY", "9 of 10 TiB usable, 90.0 %; 10 TiB raw"))));
 
         seen.headroom = room(9 * TIB, 0);
         assertThat(seen.diagnosis().findings())

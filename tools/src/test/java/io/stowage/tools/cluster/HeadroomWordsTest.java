@@ -103,7 +103,7 @@ class HeadroomWordsTest {
         assertThat(words(loss(500, 500, 0), false))
                 .containsExactly(
                         "you can lose 1 rack, 1 node or 1 chunk, and all can be rebuilt",
-                        "new data may still take 1.6 TiB, until the pool is 90.0 % full; the rest is left for rebuilds");
+                        "new data may still take 1.6 TiB; the rest is left for rebuilds");
     }
 
     @Test
@@ -115,7 +115,7 @@ class HeadroomWordsTest {
         assertThat(words(loss(890, 300, 590), false))
                 .containsExactly(
                         "if chunk 3 (n3:10201) is lost, about 33 % of it can be rebuilt; 590 GiB more on other nodes makes it all",
-                        "new data may still take 40 GiB, until the pool is 90.0 % full; the rest is left for rebuilds");
+                        "new data may still take 40 GiB; the rest is left for rebuilds");
         assertThat(words(loss(890, 0, 990), true).getFirst())
                 .isEqualTo(
                         "if chunk 3 (n3:10201) is lost too, nothing of it can be rebuilt; 990 GiB more on other nodes makes it all");
@@ -145,7 +145,7 @@ class HeadroomWordsTest {
         assertThat(words(loss(500, 0, 1_500), false))
                 .containsExactly(
                         "if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, each on a node of its own",
-                        "new data may still take 1.3 TiB, until the pool is 95.0 % full");
+                        "new data may still take 1.3 TiB");
         // Of four nodes one is lost: what it held is rebuilt on the three others.
         assertThat(words(loss(500, 0, 500), true).getFirst())
                 .startsWith("if a chunk is lost too, it can be rebuilt only on a further node: ");
@@ -176,11 +176,11 @@ class HeadroomWordsTest {
         allocatedGib = 3_600;
         newGib = 0;
         assertThat(words(loss(900, 900, 0), false).getLast())
-                .isEqualTo("new data is refused: the pool is 90.0 % full, and the rest is left for rebuilds");
+                .isEqualTo("new data is refused: the rest is left for rebuilds");
 
         keptGib = 0;
         assertThat(words(loss(900, 900, 0), false).getLast())
-                .isEqualTo("new data is refused: the pool is 90.0 % full, and too few nodes have room for an extent");
+                .isEqualTo("new data is refused: too few nodes have room for an extent");
     }
 
     @Test
@@ -190,8 +190,7 @@ class HeadroomWordsTest {
         keptGib = 0;
 
         assertThat(words(loss(500, 500, 0), false).getLast())
-                .isEqualTo(
-                        "new data may still take 1.8 TiB, until the pool is 95.0 % full; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
+                .isEqualTo("new data may still take 1.8 TiB; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
     }
 
     @Test

@@ -38,10 +38,10 @@ class TopologyTreeTest {
                       brick b1            1       1  HEALTHY         1 TiB    512 GiB  50.0 %
                         node n1           1       1  HEALTHY         1 TiB    512 GiB  50.0 %
                           chunk 1 :1      1       1  HEALTHY         1 TiB    512 GiB  50.0 %
+                      node 10.0.0.3       1       0  MAINTENANCE       0 B        0 B       -
                       node n2             1       2  1 LOST          2 TiB      1 TiB  50.0 %
                         chunk 2 :2        1       1  LOST            1 TiB    512 GiB  50.0 %
                         chunk 3 :3        1       1  HEALTHY         1 TiB    512 GiB  50.0 %
-                      node 10.0.0.3       1       0  MAINTENANCE       0 B        0 B       -
                 """);
     }
 
@@ -56,7 +56,20 @@ class TopologyTreeTest {
     void shouldSortWhatStandsBelowTheSamePlace() {
         assertThat(TopologyTree.of(LEAVES, Depth.NODE, List::reversed))
                 .extracting(Branch::name)
-                .containsExactly("zone z1", "rack r1", "brick b1", "node n1", "node 10.0.0.3", "node n2");
+                .containsExactly("zone z1", "rack r1", "brick b1", "node n1", "node n2", "node 10.0.0.3");
+    }
+
+    @Test
+    void shouldSortNamesAsPeopleCount() {
+        final List<Leaf> leaves = List.of(
+                new Leaf(node(1, "node10", "", false), chunk(10, 1, Health.HEALTHY)),
+                new Leaf(node(1, "node10", "", false), chunk(9, 1, Health.HEALTHY)),
+                new Leaf(node(2, "Node9", "", false), null),
+                new Leaf(node(3, "node", "", false), null));
+
+        assertThat(TopologyTree.of(leaves, Depth.CHUNK, branches -> branches))
+                .extracting(Branch::name)
+                .endsWith("node node", "node Node9", "node node10", "chunk 9 :9", "chunk 10 :10");
     }
 
     private static NodeRow node(final int id, final String name, final String brick, final boolean isMaintained) {

@@ -9,6 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TextTest {
+    @Test
+    void shouldBreakLinesAtBlanksButNotBeforeAUnitAndCutWhatIsTooLong() {
+        assertThat(Text.wrap("> ", "only 12 GiB of abcdefghijkl", 12))
+                .isEqualTo("> only\n  12 GiB of\n  abcdefghij\n  kl");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0, 0 B",
