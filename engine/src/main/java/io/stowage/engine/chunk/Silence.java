@@ -10,6 +10,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
 
 /**
  * What a chunk's silence is put down to. Times are those of the clock without pauses, the one by which silence is measured.
@@ -22,6 +23,11 @@ public final class Silence {
     private final ChunkTable chunks;
     private final NodeTable nodes;
 
+    /** Chunks whose silence was announced: they are no part of a failure. */
+    private int planned;
+
+    private boolean areSeveralNodesSilent;
+
     public Silence(final Tables tables) {
         cluster = tables.cluster;
         config = tables.config;
@@ -29,31 +35,40 @@ public final class Silence {
         nodes = tables.nodes;
     }
 
-    /** Chunks whose silence was announced: they are no part of a failure. */
-    public int countPlanned() {
-        int count = 0;
-        if (cluster.level() >= RulesLevel.V0_2 && cluster.count(Count.DISCONNECTED) > 0) {
-            for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
-                count += chunks.health(chunk) == Health.DISCONNECTED.value() && isInMaintenance(chunk) ? 1 : 0;
+    /** Looks at who is silent now: once before {@link #hold} is asked for any number of chunks. */
+    public void survey() {
+        planned = 0;
+        areSeveralNodesSilent = false;
+        if (cluster.level() < RulesLevel.V0_2 || cluster.count(Count.DISCONNECTED) == 0) {
+            return;
+        }
+        int silentNode = RowTable.NONE;
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.health(chunk) != Health.DISCONNECTED.value()) {
+                continue;
+            }
+            if (isInMaintenance(chunk)) {
+                planned++;
+            } else {
+                areSeveralNodesSilent |= silentNode != RowTable.NONE && silentNode != chunks.node(chunk);
+                silentNode = chunks.node(chunk);
             }
         }
-        return count;
     }
 
     /**
      * What keeps a silent chunk from being taken for lost.
      *
-     * @param planned as {@link #countPlanned} gave it.
      * @return {@link SilenceHold#NONE} where its delay runs.
      */
-    public SilenceHold hold(final int chunk, final long activeMs, final int planned) {
+    public SilenceHold hold(final int chunk, final long activeMs) {
         final boolean isForgiving = cluster.level() >= RulesLevel.V0_2;
         if (isForgiving && isInMaintenance(chunk)) {
             return SilenceHold.MAINTENANCE;
         }
         final boolean isWaitedFor =
                 !isForgiving || activeMs - chunks.aliveAtMs(chunk) <= config.value(Setting.MASS_FAILURE_HOLD_MS);
-        return isWaitedFor && isMassFailure(chunks.node(chunk), planned) ? SilenceHold.MASS_FAILURE : SilenceHold.NONE;
+        return isWaitedFor && isMassFailure(chunks.node(chunk)) ? SilenceHold.MASS_FAILURE : SilenceHold.NONE;
     }
 
     /**
@@ -81,11 +96,13 @@ public final class Silence {
         return (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0;
     }
 
-    /** Whether so much is silent that it is the network or the power; a single chunk never is, however few there are. */
-    private boolean isMassFailure(final int node, final int planned) {
+    /** Whether so much is silent that it is the network or the power. One node never is, however large; below level 3, one chunk. */
+    private boolean isMassFailure(final int node) {
         final long silent = (long) cluster.count(Count.DISCONNECTED) - planned;
-        final long share = config.value(Setting.MASS_FAILURE_SHARE_PPM);
-        return (silent > 1 && silent * SHARE_OF_ALL > share * chunks.count())
-                || nodes.silentChunks(node) > config.value(Setting.MASS_FAILURE_NODE_CHUNKS);
+        final boolean isBeyondShare =
+                silent > 1 && silent * SHARE_OF_ALL > config.value(Setting.MASS_FAILURE_SHARE_PPM) * chunks.count();
+        return cluster.level() >= RulesLevel.V0_3
+                ? isBeyondShare && areSeveralNodesSilent
+                : isBeyondShare || nodes.silentChunks(node) > config.value(Setting.MASS_FAILURE_NODE_CHUNKS);
     }
 }

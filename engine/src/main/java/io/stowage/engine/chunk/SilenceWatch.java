@@ -16,7 +16,7 @@ import io.stowage.engine.state.Tables;
  * What ticks do to silent chunks, and to nodes whose maintenance has ended.
  *
  * <p>Silence is measured on a clock without Stowage's own pauses, which never jumps: a gap between ticks, and what the log's clock was set
- * forward or back, is added to {@code pausedMs}, and nobody is blamed for it. Where too large a share of the cluster, or too many chunks of one node, are silent at once,
+ * forward or back, is added to {@code pausedMs}, and nobody is blamed for it. Where too large a share of the cluster is silent at once, on more than one node,
  * that is an event of the network or of power: they are DISCONNECTED, and do not become LOST before it is over or has lasted for a configured time. Nor does what is silent
  * in maintenance. Each gets its own full delay afterwards.
  */
@@ -87,7 +87,7 @@ public final class SilenceWatch {
         final long recoverDelayMs = config.value(Setting.RECOVER_DELAY_MS);
         final boolean excuses = cluster.level() >= RulesLevel.V0_2;
         final boolean awaitsFirstKeepAlive = cluster.level() >= RulesLevel.V0_3;
-        final int planned = silence.countPlanned();
+        silence.survey();
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             final int health = chunks.health(chunk);
             if (health == Health.HEALTHY.value() || health == Health.WARNING.value()) {
@@ -101,7 +101,7 @@ public final class SilenceWatch {
                     states.health(command, chunk, Health.DISCONNECTED);
                 }
             } else if (health == Health.DISCONNECTED.value()) {
-                if (silence.hold(chunk, activeMs, planned) != SilenceHold.NONE) {
+                if (silence.hold(chunk, activeMs) != SilenceHold.NONE) {
                     if (excuses) {
                         chunks.excusedAtMs(chunk, activeMs);
                     }

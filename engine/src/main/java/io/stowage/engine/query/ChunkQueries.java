@@ -66,11 +66,11 @@ final class ChunkQueries {
         Replies.fill(chunksReply.header(), query, ResultCode.OK, Reason.NONE);
         chunksReply.next(page.next());
         final ChunksReplyEncoder.RowsEncoder rows = chunksReply.rowsCount(page.count());
-        final int planned = silence.countPlanned();
+        silence.survey();
         for (int chunk = page.first(), left = page.count(); left > 0; chunk++) {
             if (chunks.isUsed(chunk)) {
                 encode(rows.next(), chunk);
-                encodeSilence(rows, chunk, query.timestampMs(), planned);
+                encodeSilence(rows, chunk, query.timestampMs());
                 left--;
             }
         }
@@ -103,10 +103,10 @@ final class ChunkQueries {
     }
 
     private void encodeSilence(
-            final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs, final int planned) {
+            final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {
         if (chunks.health(chunk) == Health.DISCONNECTED.value()) {
             final long pausedMs = cluster.pausedMs();
-            final SilenceHold hold = silence.hold(chunk, nowMs - pausedMs, planned);
+            final SilenceHold hold = silence.hold(chunk, nowMs - pausedMs);
             row.hold(hold).lostAt(silence.lostAtMs(chunk, hold, pausedMs));
         } else {
             row.hold(SilenceHold.NONE).lostAt(ChunksReplyEncoder.RowsEncoder.lostAtNullValue());

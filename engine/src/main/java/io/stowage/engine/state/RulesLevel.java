@@ -26,7 +26,7 @@ public final class RulesLevel {
      * Version 0.3. New data is refused for a rebuild at a bound that follows from registered disks alone. A chunk is known by the id on its disk, and a node may change its address.
      * A chunk whose disk is gone is LOST at once, and one that was never heard from falls silent. Capabilities that 0.1 only wrote down shut nobody out.
      * A shard is not rebuilt from fewer than k others. A silent extent manager's slots come back, and a lowered limit of commands holds at once. No node is isolated that
-     * cannot be spared. A rebuilt segment goes to the chunk that it prefers, whatever its load.
+     * cannot be spared. A rebuilt segment goes to the chunk that it prefers, whatever its load. One silent node is no mass failure.
      */
     public static final int V0_3 = 3;
 

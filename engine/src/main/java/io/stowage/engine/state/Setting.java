@@ -26,7 +26,7 @@ public enum Setting {
     RECOVER_DELAY_MS(ConfigKey.RECOVER_DELAY_MS, 300_000, 100, 7L * 86_400_000),
     /** Share of the chunks beyond which silence counts as a network event, parts per million. */
     MASS_FAILURE_SHARE_PPM(ConfigKey.MASS_FAILURE_SHARE_PPM, 200_000, 0, 1_000_000),
-    /** Chunks of one node at once beyond which silence counts as a power event. */
+    /** Chunks of one node at once beyond which silence counts as a power event; without effect from level 3 on. */
     MASS_FAILURE_NODE_CHUNKS(ConfigKey.MASS_FAILURE_NODE_CHUNKS, 3, 1, 1_000_000),
     /** Running repositions per chunk, as source or destination. */
     REPOSITION_LIMIT_PER_CHUNK(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 32, 0, 65_535),

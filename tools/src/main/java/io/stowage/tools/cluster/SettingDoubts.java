@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -67,6 +68,12 @@ final class SettingDoubts {
             }
             case THIN_BLOCK_BYTES -> addDecimal(doubts, text, value);
             case REBUILD_HEADROOM_MAX_PPM -> addPrice(doubts, text, value);
+            case MASS_FAILURE_NODE_CHUNKS -> {
+                if (operator.rules().level() >= RulesLevel.V0_3) {
+                    doubts.add("this has no effect from level 3 of the rules on: one silent node is lost after "
+                            + "RECOVER_DELAY_MS, however many chunks it has");
+                }
+            }
             default -> {}
         }
         return doubts;
