@@ -72,3 +72,37 @@ tests:
             exp_annotations:
               summary: 5 segments are missing of extents that may lose no other one
               action: "Run: stowage recover status"
+
+  - name: Each finding is an alert, and planned work only when it lasts
+    interval: 1m
+    input_series:
+      - series: 'stowage_finding{code="CHUNK_TOO_SMALL",level="error"}'
+        values: "1x730"
+      - series: 'stowage_finding{code="EM_SILENT",level="warn"}'
+        values: "1x730"
+      - series: 'stowage_finding{code="CHUNK_LOST",level="warn"}'
+        values: "0x730"
+      - series: 'stowage_finding{code="CHUNK_REMOVING",level="warn"}'
+        values: "1x730"
+    alert_rule_test:
+      - alertname: StowageHealthError
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, code: CHUNK_TOO_SMALL}
+            exp_annotations:
+              summary: Stowage finds CHUNK_TOO_SMALL
+              action: "Run: stowage health"
+      - alertname: StowageHealthWarning
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, code: EM_SILENT}
+            exp_annotations:
+              summary: Stowage finds EM_SILENT
+              action: "Run: stowage health"
+      - alertname: StowagePlannedWorkLasts
+        eval_time: 725m
+        exp_alerts:
+          - exp_labels: {severity: warning, code: CHUNK_REMOVING}
+            exp_annotations:
+              summary: Stowage has found CHUNK_REMOVING for 12 hours
+              action: "Run: stowage health"

@@ -34,6 +34,31 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is full: a server refuses commands, a member is about to stop"
           action: "Make room on the disk of its data directory"
+      # Whatever 'stowage health' finds. The rules after these add figures, and the place, to some findings.
+      - alert: StowageHealthError
+        expr: max by (code) (stowage_finding{level="error"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Stowage finds {{ $labels.code }}"
+          action: "Run: stowage health"
+      - alert: StowageHealthWarning
+        expr: max by (code) (stowage_finding{level="warn",code!~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stowage finds {{ $labels.code }}"
+          action: "Run: stowage health"
+      - alert: StowagePlannedWorkLasts
+        expr: max by (code) (stowage_finding{code=~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
+        for: 12h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Stowage has found {{ $labels.code }} for 12 hours"
+          action: "Run: stowage health"
       - alert: StowageDataAtRisk
         expr: sum(stowage_em_missing_segments{may_lose="none"}) > 0
         for: 1m

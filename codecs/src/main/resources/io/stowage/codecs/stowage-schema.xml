@@ -92,7 +92,7 @@
     </enum>
     <enum name="SilenceHold" encodingType="uint8" sinceVersion="2" description="Why a silent chunk is not taken for lost after the usual delay">
       <validValue name="NONE" description="It is: the delay runs, or nobody is silent">0</validValue>
-      <validValue name="MASS_FAILURE" description="Many chunks, or many of its node, are silent at once: that is the network or the power, which is waited for">1</validValue>
+      <validValue name="MASS_FAILURE" description="Many chunks of several nodes are silent at once (below level 3 of the rules also of one): that is the network or the power, which is waited for">1</validValue>
       <validValue name="MAINTENANCE" description="Its node is in maintenance">2</validValue>
     </enum>
     <enum name="TroubleKind" encodingType="uint8" sinceVersion="3" description="What a chunk or an extent manager cannot settle by itself">
@@ -256,8 +256,8 @@
       <validValue name="MIN_SPREAD" description="Hard separation of the segments of an extent: 0 CHUNK, 1 NODE">8</validValue>
       <validValue name="CHUNK_SESSION_TIMEOUT_MS" description="Silence after which a chunk is DISCONNECTED, milliseconds">9</validValue>
       <validValue name="RECOVER_DELAY_MS" description="Silence after which a chunk is LOST, milliseconds">10</validValue>
-      <validValue name="MASS_FAILURE_SHARE_PPM" description="Share of the chunks beyond which silence counts as a network event, parts per million">11</validValue>
-      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="Chunks of one node at once beyond which silence counts as a power event">12</validValue>
+      <validValue name="MASS_FAILURE_SHARE_PPM" description="Share of the chunks beyond which silence on more than one node counts as a network event, parts per million">11</validValue>
+      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="Chunks of one node at once beyond which silence counts as a power event; without effect from level 3 of the rules on">12</validValue>
       <validValue name="REPOSITION_LIMIT_PER_CHUNK" description="Running repositions per chunk">13</validValue>
       <validValue name="ELEVATE_LIMIT" description="Running elevates in the cluster">14</validValue>
       <validValue name="TICK_GAP_MS" description="A gap between ticks beyond this is a pause of Stowage itself, milliseconds">15</validValue>
@@ -1102,6 +1102,9 @@
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
       <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
       <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
+      <field name="segmentsOnLost" id="26" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are LOST"/>
+      <field name="segmentsOnRemoving" id="27" type="uint64" presence="optional" sinceVersion="3" description="The same on chunks that are REMOVING and not LOST"/>
+      <field name="reservedOnLeaving" id="28" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reserved on chunks of either kind, and not yet reported as stored"/>
     </group>
   </sbe:message>
 

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the admin port tells of a cluster, while the scenarios of the manual happen to it. */
 @Timeout(300)
@@ -101,8 +102,32 @@ class ClusterMetricsTest {
                             "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0")
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(answered)
-                    .as("status, headroom, troubles, extent managers, chunks, nodes, pools, space")
-                    .isEqualTo(8);
+                    .as("status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space")
+                    .isEqualTo(9);
+        }
+    }
+
+    @Test
+    void shouldCountALostSegmentOfWhichItsExtentManagerSaysNothing(@TempDir final Path scratch) throws IOException {
+        final Path scenario = Files.writeString(scratch.resolve("no-manager.jsonl"), """
+                {"command":"registerChunk","ip":"10.0.0.1","port":10201}
+                {"command":"connectEm","em":21,"incarnation":1}
+                {"command":"reportSpace","em":21,"version":1,"rows":[\
+                {"chunk":1,"tier":"CAPACITY","provision":"THICK","priority":"NORMAL","segments":1,"bytes":268435456}]}
+                {"tick":310000}
+                """);
+        status.leadsWhen(() -> true);
+        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+                AdminServer server =
+                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+            logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+            status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
+
+            assertThat(page(engine, server.url() + "/metrics").lines())
+                    .contains(
+                            "stowage_em_missing_segments{em=\"21\",may_lose=\"unknown\"} 1.0",
+                            "stowage_finding{code=\"SEGMENT_MISSING\",level=\"warn\"} 1.0",
+                            "stowage_finding{code=\"EM_SILENT\",level=\"warn\"} 1.0");
         }
     }
 

@@ -403,6 +403,23 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * What extent managers hold, and how much of it on chunks that are lost or being removed.
+     *
+     * @return one entry an extent manager, in the order of their ids; none from a server before 0.3.
+     */
+    public List<HoldingRow> holdings() {
+        return ems(row -> row.segmentsOnLost() == EmsReplyDecoder.RowsDecoder.segmentsOnLostNullValue()
+                ? null
+                : new HoldingRow(
+                        (int) row.em(),
+                        row.lastVersion() != 0 || row.rows() != 0,
+                        row.reportedBytes() + row.pendingBytes(),
+                        row.segmentsOnLost(),
+                        row.segmentsOnRemoving(),
+                        row.reservedOnLeaving()));
+    }
+
+    /**
      * What the server steers repositions by.
      *
      * @return as of now.

@@ -102,8 +102,7 @@ final class ChunkQueries {
                 .running(chunks.runningCommands(chunk));
     }
 
-    private void encodeSilence(
-            final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {
+    private void encodeSilence(final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {
         if (chunks.health(chunk) == Health.DISCONNECTED.value()) {
             final long pausedMs = cluster.pausedMs();
             final SilenceHold hold = silence.hold(chunk, nowMs - pausedMs);

@@ -30,6 +30,7 @@ final class ExtentManagerQueries {
     private final QuotaTable quotas;
     private final ClusterTable cluster;
     private final ExtentManagerSilence silence;
+    private final LeavingSegments leaving;
     private final IntPredicate isUsed;
     private final Page page = new Page();
     private final EmsQueryDecoder emsQuery = new EmsQueryDecoder();
@@ -43,6 +44,7 @@ final class ExtentManagerQueries {
         quotas = tables.quotas;
         cluster = tables.cluster;
         silence = new ExtentManagerSilence(tables);
+        leaving = new LeavingSegments(tables);
         this.replies = replies;
         isUsed = ems::isUsed;
     }
@@ -59,6 +61,7 @@ final class ExtentManagerQueries {
         Replies.fill(emsReply.header(), query, ResultCode.OK, Reason.NONE);
         emsReply.next(page.next());
         final EmsReplyEncoder.RowsEncoder rows = emsReply.rowsCount(page.count());
+        leaving.survey();
         for (int em = page.first(), left = page.count(); left > 0; em++) {
             if (ems.isUsed(em)) {
                 rows.next()
@@ -84,6 +87,7 @@ final class ExtentManagerQueries {
                         .unrecoverable(ems.missing(em, Missing.UNRECOVERABLE))
                         .silentMs(silence.silentMs(em, query.timestampMs()))
                         .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()));
+                leaving.encode(rows, em);
                 left--;
             }
         }

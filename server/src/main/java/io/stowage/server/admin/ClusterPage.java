@@ -22,6 +22,7 @@ import io.stowage.server.health.Figures;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.Missing;
 import io.stowage.server.health.Observation;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -103,12 +104,16 @@ final class ClusterPage {
                     .reduce(nowMs, Math::min);
             page.add(Metrics.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
         }
-        for (final RecoveryRow row : state.recovery()) {
+        final List<RecoveryRow> recovery = state.recovery();
+        final Map<Integer, Long> untold = Missing.of(recovery, List.of(), state.holdings()).ems().stream()
+                .collect(Collectors.toMap(Missing.OfEm::em, Missing.OfEm::untold));
+        for (final RecoveryRow row : recovery) {
             final String em = Integer.toUnsignedString(row.em());
             page.add(Metrics.EM_REPOSITIONS, row.repositions(), em);
             page.add(Metrics.EM_MISSING, row.missingAtRisk(), em, "none");
             page.add(Metrics.EM_MISSING, row.missingOneLeft(), em, "one");
             page.add(Metrics.EM_MISSING, row.missingMoreLeft(), em, "more");
+            page.add(Metrics.EM_MISSING, untold.getOrDefault(row.em(), 0L), em, "unknown");
             page.add(Metrics.EM_WAITING, row.waitingForSlot(), em, "slot");
             page.add(Metrics.EM_WAITING, row.waitingForSpace(), em, "space");
         }

@@ -64,7 +64,7 @@ public final class Metrics {
             cluster("stowage_em_oldest_reservation_seconds", "age of its oldest open reservation", "em");
     static final Metric EM_MISSING = cluster(
             "stowage_em_missing_segments",
-            "segments to be rebuilt, by what their extents may still lose: none, one, more",
+            "segments to be rebuilt, by what their extents may still lose: none, one, more; unknown for those on LOST chunks of which the extent manager has not told",
             "em",
             "may_lose");
     static final Metric EM_WAITING =

@@ -3,7 +3,6 @@ package io.stowage.server.health;
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.AdminState;
@@ -57,7 +56,8 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
             addChunks(findings, seen);
-            addRecovery(findings, seen.recovery());
+            IdleFindings.add(findings, seen);
+            RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
             addRoom(findings, seen);
         }
@@ -158,12 +158,7 @@ public record Diagnosis(List<Finding> findings) {
         if (seen.status().eligible() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNK_USABLE, "no chunk takes new data", List.of()));
         }
-        if (seen.status().lost() > 0) {
-            findings.add(Finding.of(
-                    HealthCode.CHUNK_LOST,
-                    Figures.count(seen.status().lost(), "chunk") + " lost: their segments count as missing",
-                    chunks(seen.fleet(), chunk -> chunk.health() == Health.LOST)));
-        }
+        LeavingFindings.add(findings, seen);
         addSilence(findings, seen, SilenceHold.NONE, HealthCode.CHUNK_SILENT, "");
         addSilence(findings, seen, SilenceHold.MASS_FAILURE, HealthCode.MASS_FAILURE, " at once");
         addSilence(findings, seen, SilenceHold.MAINTENANCE, HealthCode.MAINTENANCE, " in maintenance");
@@ -211,16 +206,22 @@ public record Diagnosis(List<Finding> findings) {
         // Servers of version 0.1 do not tell.
         final boolean isTold = silent.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
-                code,
-                Figures.count(silent.size(), "chunk") + " silent" + how
-                        + (isTold
-                                ? ", taken for lost "
-                                        + when(lostAtMs, seen.status().timeMs())
-                                : ""),
-                silent.stream()
-                        .map(chunk ->
-                                Concern.of("chunk", chunk.chunk(), seen.fleet().chunkName(chunk.chunk())))
-                        .toList()));
+                        code,
+                        Figures.count(silent.size(), "chunk") + " silent" + how
+                                + (isTold
+                                        ? ", taken for lost "
+                                                + when(lostAtMs, seen.status().timeMs())
+                                        : ""),
+                        silent.stream()
+                                .map(chunk -> Concern.of(
+                                        "chunk", chunk.chunk(), seen.fleet().chunkName(chunk.chunk())))
+                                .toList())
+                .naming(
+                        "NODE",
+                        silent.stream()
+                                .map(chunk -> seen.fleet().nodeName(chunk.node()))
+                                .distinct()
+                                .toList()));
     }
 
     private static SilenceHold holdOf(final SilentChunk chunk) {
@@ -238,36 +239,9 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     private static List<Concern> chunks(final Fleet fleet, final Predicate<ChunkRow> which) {
-        return fleet.chunks().stream()
-                .filter(which)
+        return fleet.chunks(which).stream()
                 .map(chunk -> Concern.of("chunk", chunk.chunk(), fleet.name(chunk)))
                 .toList();
-    }
-
-    private static void addRecovery(final List<Finding> findings, final List<RecoveryRow> recovery) {
-        final long missing = recovery.stream().mapToLong(RecoveryRow::missing).sum();
-        final long atRisk =
-                recovery.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
-        final long stuck =
-                recovery.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
-        if (missing == 0) {
-            return;
-        }
-        final List<Concern> ems = recovery.stream()
-                .filter(row -> row.missing() > 0)
-                .map(row -> new Concern("extent manager", row.em(), "", Figures.count(row.missing(), "segment")))
-                .toList();
-        findings.add(Finding.of(
-                HealthCode.SEGMENT_MISSING,
-                Figures.count(missing, "segment") + " to be rebuilt"
-                        + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents that may lose no other one"),
-                ems));
-        if (stuck >= missing) {
-            findings.add(Finding.of(
-                    HealthCode.RECOVERY_STUCK,
-                    "nothing can be rebuilt: all missing segments wait for space, a separate domain or a chunk to read from",
-                    ems));
-        }
     }
 
     private static void addNetwork(final List<Finding> findings, final Observation seen) {
@@ -321,9 +295,30 @@ public record Diagnosis(List<Finding> findings) {
                 exposed.add(InBrief.of(row, "could not rebuild all that may be lost", loss.text(isMore)));
             }
         }
+        addScraps(full, nearlyFull, seen);
         addPools(findings, HealthCode.POOL_FULL, full, "are full");
         addPools(findings, HealthCode.POOL_NEARLY_FULL, nearlyFull, "are nearly full");
         addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
+    }
+
+    /** A pool whose free room is in pieces smaller than an extent is full, whatever their sum. Chunks that are too small have their own finding. */
+    private static void addScraps(final List<InBrief> full, final List<InBrief> nearlyFull, final Observation seen) {
+        for (final HeadroomRow row : seen.headroom()) {
+            if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {
+                continue;
+            }
+            final InBrief pool = InBrief.of(
+                    row,
+                    "takes no new data",
+                    "too few nodes have room for an extent of "
+                            + Figures.bytes(seen.extent().bytes()));
+            final Predicate<InBrief> isSame =
+                    other -> other.pool().name().equals(pool.pool().name());
+            if (full.stream().noneMatch(isSame)) {
+                nearlyFull.removeIf(isSame);
+                full.add(pool);
+            }
+        }
     }
 
     private static void addPools(

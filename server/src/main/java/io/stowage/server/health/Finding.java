@@ -3,6 +3,8 @@ package io.stowage.server.health;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
 
 /**
  * Something that is wrong with a cluster.
@@ -11,11 +13,44 @@ import java.util.Map;
  * @param level    how bad it is.
  * @param summary  what is wrong here and now, in one line.
  * @param concerns whom it concerns; none: the cluster.
+ * @param hint     what to do. CHUNK, NODE and EM in it become the one that it concerns, where there is just one.
  */
-public record Finding(HealthCode code, Level level, String summary, List<Concern> concerns) {
+public record Finding(HealthCode code, Level level, String summary, List<Concern> concerns, String hint) {
     /** Keeps a copy. */
     public Finding {
         concerns = List.copyOf(concerns);
+        hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
+        hint = named(hint, "NODE", only(concerns, "node", Concern::name));
+        hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
+    }
+
+    /** With the hint of its code. */
+    public Finding(final HealthCode code, final Level level, final String summary, final List<Concern> concerns) {
+        this(code, level, summary, concerns, code.hint());
+    }
+
+    private static List<String> only(
+            final List<Concern> concerns, final String kind, final Function<Concern, String> name) {
+        return concerns.stream()
+                .filter(each -> each.kind().equals(kind))
+                .map(name)
+                .toList();
+    }
+
+    private static String named(final String hint, final String word, final List<String> names) {
+        return names.size() == 1
+                ? hint.replaceAll("\\b" + word + "\\b", Matcher.quoteReplacement(names.getFirst()))
+                : hint;
+    }
+
+    /** Where the next step depends on more than the code. */
+    Finding withHint(final String other) {
+        return new Finding(code, level, summary, concerns, other);
+    }
+
+    /** Where the hint speaks of another kind than the finding concerns: the node of its chunks, for one. */
+    Finding naming(final String word, final List<String> names) {
+        return withHint(named(hint, word, names));
     }
 
     /** Of a code that has one level. */
@@ -35,7 +70,7 @@ public record Finding(HealthCode code, Level level, String summary, List<Concern
         json.put("level", level);
         json.put("summary", summary);
         json.put("concerns", concerns.stream().map(Concern::json).toList());
-        json.put("hint", code.hint());
+        json.put("hint", hint);
         return json;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ public final class Fleet {
 
     public List<ChunkRow> chunks() {
         return chunks;
+    }
+
+    List<ChunkRow> chunks(final Predicate<ChunkRow> which) {
+        return chunks.stream().filter(which).toList();
     }
 
     public List<NodeRow> nodes() {

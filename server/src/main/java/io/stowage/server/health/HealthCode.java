@@ -71,7 +71,7 @@ public enum HealthCode {
     /** Lost chunks. */
     CHUNK_LOST(
             "Chunks were silent for too long, or their disks are gone: their segments count as missing, and are rebuilt elsewhere.",
-            "'stowage recover status' shows how far that is; 'stowage chunk remove CHUNK' if one will not come back",
+            "'stowage recover status' shows how far that is; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK'",
             Level.WARN),
     /** Silent chunks. */
     CHUNK_SILENT(
@@ -88,10 +88,41 @@ public enum HealthCode {
             "Chunks are silent while their node is in maintenance, and are not taken for lost before it ends.",
             "'stowage node maintenance NODE off' ends it",
             Level.WARN),
+    /** Maintenance that may have been forgotten. */
+    NODE_MAINTENANCE(
+            "Nodes are in maintenance, and their chunks are not silent: they get nothing new.",
+            "when the work is done, 'stowage node maintenance NODE off'",
+            Level.WARN),
+    /** Chunks without a first keepalive. */
+    CHUNK_UNHEARD(
+            "Chunks are registered, and have sent no keepalive since: they get nothing.",
+            "nothing, if the daemon is just starting; else start it, and look at its log",
+            Level.WARN),
+    /** Chunks below the size of an extent. */
+    CHUNK_TOO_SMALL(
+            "No extent of `EXTENT_BYTES` fits into these chunks, even while they are empty. Error: their pool takes no new data.",
+            "give them larger disks, or make extents smaller with 'stowage config set EXTENT_BYTES SIZE'",
+            Level.WARN,
+            Level.ERROR),
+    /** Removals under way. */
+    CHUNK_REMOVING(
+            "Chunks are being removed, and extent managers move their segments away.",
+            "wait, and keep their daemons running; 'stowage recover status' shows the copies",
+            Level.WARN),
+    /** Removals that stand still. */
+    REMOVAL_STUCK(
+            "Chunks are being removed, and an extent manager that has something there is silent, or runs no copy.",
+            "start the extent manager if it is silent; else its log says why it moves nothing. Add chunks if there is no room elsewhere; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
+            Level.WARN),
+    /** Removals that wait for the operator. */
+    CHUNK_EMPTIED(
+            "Chunks that are being removed hold nothing any more.",
+            "stop the daemon, then 'stowage chunk complete-removal CHUNK'",
+            Level.WARN),
     /** Chunks that complain. */
     CHUNK_FAULTY(
             "Chunks report an error of their own: a disk or the daemon itself.",
-            "look at the log of the storage daemon, and at the disk",
+            "look at the log of the storage daemon, and at the disk; 'stowage chunk replace CHUNK' if that fails",
             Level.WARN),
     /** Chunks with a poor network. */
     CHUNK_ISOLATED(
@@ -99,7 +130,15 @@ public enum HealthCode {
             "'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' lets one back in",
             Level.WARN),
     /** Segments to rebuild. */
-    SEGMENT_MISSING("Segments are to be rebuilt.", "'stowage recover status' shows how long that takes", Level.WARN),
+    SEGMENT_MISSING(
+            "Segments are to be rebuilt: those that extent managers miss, and all that the server counts on LOST chunks.",
+            "'stowage recover status' shows how long that takes",
+            Level.WARN),
+    /** Extent managers that are away. */
+    EM_SILENT(
+            "Extent managers that hold space or slots have been silent for `EM_SESSION_TIMEOUT_MS`. Not told of one that has only reserved and never reported, as that of `stowage alloc`.",
+            "start it; only if it is gone for good, with its volumes, 'stowage em remove EM': its segments stop counting",
+            Level.WARN),
     /** Segments that cannot be rebuilt. */
     RECOVERY_STUCK(
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",

@@ -10,6 +10,9 @@ import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.TroubleKind;
 import java.util.List;
 
@@ -25,6 +28,9 @@ import java.util.List;
  * @param steering     with what the network is like.
  * @param recovery     of each extent manager.
  * @param obstacles    extent managers that have lost data, or are silent.
+ * @param holdings     of extent managers, and of chunks that are lost or being removed.
+ * @param extent       that a chunk must be able to take.
+ * @param usable       extents that still fit into each tier of each pool.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 public record Observation(
@@ -39,6 +45,9 @@ public record Observation(
         SteeringStatus steering,
         List<RecoveryRow> recovery,
         List<ObstacleRow> obstacles,
+        Holdings holdings,
+        ExtentSize extent,
+        List<UsableRoomRow> usable,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
     public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
@@ -48,10 +57,15 @@ public record Observation(
         // Most clusters are well most of the time, and thousands of rows cost time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> troubles = state.troubles();
+        final ExtentSize extent = ExtentSize.of(state.config());
         final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
-                && losses.stream().allMatch(loss -> loss.missingBytes() == 0);
+                && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
+                && status.removing() == 0
+                && state.readChunks(row -> isOdd(row, extent) ? row.chunk() : null)
+                        .isEmpty();
+        final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
         return new Observation(
                 status,
                 apartMs,
@@ -64,11 +78,29 @@ public record Observation(
                 state.steering(),
                 state.recovery(),
                 state.obstacles(),
-                isWell ? Fleet.NONE : Fleet.of(state));
+                Holdings.of(state, fleet),
+                extent,
+                state.usableRoom(),
+                fleet);
+    }
+
+    /** What the sums of the status do not tell: they count these chunks as healthy. */
+    private static boolean isOdd(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
+        return chunk.health() == Health.WARNING || extent.exceeds(chunk.capacityBytes(), chunk.performanceBytes());
     }
 
     private static boolean needsNoNames(final TroubleRow trouble) {
         return trouble.kind() == TroubleKind.SECRET_REFUSED || trouble.kind() == TroubleKind.NO_SECRETS;
+    }
+
+    /** Whether not even an extent of two replicas fits, where there are nodes for one. */
+    boolean takesNoExtent(final HeadroomRow tier) {
+        return tier.newBytes() == 0
+                || (tier.nodes() >= 2
+                        && usable.stream()
+                                .anyMatch(row -> row.pool() == tier.pool()
+                                        && row.tier() == tier.tier()
+                                        && row.extentsOfTwo() == 0));
     }
 
     /** With all chunks and nodes, whether they are well or not. */
@@ -87,6 +119,9 @@ public record Observation(
                         steering,
                         recovery,
                         obstacles,
+                        holdings,
+                        extent,
+                        usable,
                         Fleet.of(state));
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ObstacleRow;
+import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.TroubleKind;
 import java.util.Comparator;
@@ -8,13 +9,66 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What Stowage cannot mend by itself: data that is lost, and poor nodes that it cannot do without. */
+/** What Stowage cannot mend by itself: segments that are missing or lost, silent extent managers, and poor nodes that it cannot do without. */
 final class RecoveryFindings {
     private RecoveryFindings() {}
 
     static void add(final List<Finding> findings, final Observation seen) {
         addLostData(findings, seen);
         addNeededNodes(findings, seen);
+    }
+
+    static void addMissing(final List<Finding> findings, final Observation seen) {
+        final Missing missing = Missing.of(seen);
+        if (missing.segments() > 0) {
+            addSegments(findings, seen.recovery(), missing);
+        }
+        final List<Missing.OfEm> silent = missing.silent();
+        if (!silent.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.EM_SILENT,
+                    Figures.count(silent.size(), "extent manager") + " silent: what "
+                            + (silent.size() == 1 ? "it holds" : "they hold") + " is neither rebuilt nor moved",
+                    silent.stream()
+                            .map(em -> new Concern("extent manager", em.em(), "", em.silence()))
+                            .toList()));
+        }
+    }
+
+    private static void addSegments(final List<Finding> findings, final List<RecoveryRow> told, final Missing missing) {
+        final long atRisk = told.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+        final long stuck = told.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
+        final List<Concern> ems = missing.ems().stream()
+                .filter(em -> em.segments() > 0)
+                .map(em -> new Concern("extent manager", em.em(), "", Figures.count(em.segments(), "segment")))
+                .toList();
+        final Finding finding = Finding.of(
+                HealthCode.SEGMENT_MISSING,
+                Figures.count(missing.segments(), "segment") + " to be rebuilt"
+                        + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents that may lose no other one")
+                        + missing.neglect(),
+                ems);
+        if (!missing.absent().isEmpty()) {
+            findings.add(finding.withHint("start "
+                    + (missing.absent().size() == 1
+                            ? "extent manager "
+                                    + Integer.toUnsignedString(
+                                            missing.absent().getFirst().em())
+                            : "the silent extent managers")
+                    + ": nobody else knows which extents these are"));
+        } else if (missing.untold() > 0) {
+            findings.add(finding.withHint(
+                    "nothing, if their number falls; else see the extent manager's log: it must rebuild "
+                            + "what stood on LOST chunks, and report that (docs/recovery.md)"));
+        } else {
+            findings.add(finding);
+        }
+        if (stuck > 0 && stuck >= missing.segments() - missing.untold()) {
+            findings.add(Finding.of(
+                    HealthCode.RECOVERY_STUCK,
+                    "nothing can be rebuilt: all missing segments wait for space, a separate domain or a chunk to read from",
+                    ems));
+        }
     }
 
     /** An extent manager that does not count what it has lost is known by the refusal that it got last. */
@@ -57,10 +111,20 @@ final class RecoveryFindings {
                 .toList();
         if (!nodes.isEmpty()) {
             findings.add(Finding.of(
-                    HealthCode.NODE_POOR,
-                    Figures.count(nodes.size(), "node")
-                            + " with a poor network, not isolated: too few others would be left",
-                    nodes));
+                            HealthCode.NODE_POOR,
+                            Figures.count(nodes.size(), "node")
+                                    + " with a poor network, not isolated: too few others would be left",
+                            nodes)
+                    .naming(
+                            "CHUNK",
+                            seen
+                                    .fleet()
+                                    .chunks(chunk -> nodes.size() == 1
+                                            && chunk.node() == nodes.getFirst().id())
+                                    .stream()
+                                    .limit(1)
+                                    .map(chunk -> Integer.toUnsignedString(chunk.chunk()))
+                                    .toList()));
         }
     }
 }

@@ -111,7 +111,7 @@ public final class HealthCommand extends ClientCommand {
             if (more > 0) {
                 lines.add("    and " + Text.count(more) + " more; --all names them");
             }
-            lines.add("    -> " + finding.code().hint());
+            lines.add("    -> " + finding.hint());
         }
         return String.join("\n", lines);
     }

@@ -1,6 +1,8 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Page;
 import picocli.CommandLine.Command;
 
@@ -20,9 +22,8 @@ public final class RecoverCommand extends Group {
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
-            return Recovery.of(
-                            operator, operator.chunks(), operator.recovery(), operator.obstacles(), operator.steering())
-                    .page();
+            final Observation seen = observe(operator);
+            return Recovery.of(operator, seen).page(Diagnosis.of(seen));
         }
     }
 }

@@ -1,12 +1,15 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Missing;
+import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
@@ -14,27 +17,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far the recovery of a cluster is.
  *
  * @param ems      what each extent manager misses.
  * @param obstacles extent managers that have lost data, or are silent.
+ * @param known    what is missing, with what they do not speak of.
  * @param steering with what runs.
  * @param slots    that all living chunks have.
  */
-record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStatus steering, long slots, long held) {
+record Recovery(
+        List<RecoveryRow> ems,
+        List<ObstacleRow> obstacles,
+        Missing known,
+        SteeringStatus steering,
+        long slots,
+        long held) {
     /** Beyond the bound that all slots set where none is ever idle: what it took in the worst of the scenarios that are measured. */
     private static final double WORST = 1.2;
 
     /** Asks for what is not known yet. */
-    static Recovery of(
-            final BlockingOperator operator,
-            final List<ChunkRow> chunks,
-            final List<RecoveryRow> ems,
-            final List<ObstacleRow> obstacles,
-            final SteeringStatus steering) {
-        final List<Integer> alive = chunks.stream()
+    static Recovery of(final BlockingQueries operator, final Observation seen) {
+        final List<Integer> alive = seen.withFleet(operator).fleet().chunks().stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY)
                 .map(ChunkRow::chunk)
                 .toList();
@@ -45,9 +51,10 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
                 .orElseThrow()
                 .value();
         return new Recovery(
-                ems,
-                obstacles,
-                steering,
+                seen.recovery(),
+                seen.obstacles(),
+                Missing.of(seen),
+                seen.steering(),
                 alive.size() * limit,
                 alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
     }
@@ -64,7 +71,7 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
     }
 
     private long missing() {
-        return sum(RecoveryRow::missing);
+        return known.segments();
     }
 
     /** If no slot were ever idle; 0: not known. */
@@ -79,53 +86,50 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
         return leastMs() == 0 ? 0 : Math.round(WORST * leastMs()) + steering.repositionMs();
     }
 
-    Page page() {
-        return Page.of(
-                Json.object(
-                        "missing",
-                        missing(),
-                        "missingAtRisk",
-                        sum(RecoveryRow::missingAtRisk),
-                        "missingOneLeft",
-                        sum(RecoveryRow::missingOneLeft),
-                        "missingMoreLeft",
-                        sum(RecoveryRow::missingMoreLeft),
-                        "running",
-                        steering.repositions(),
-                        "repositionMs",
-                        steering.repositionMs(),
-                        "slots",
-                        slots,
-                        "slotsHeld",
-                        held,
-                        "slotsNeeded",
-                        sum(RecoveryRow::slotsNeeded),
-                        "waitingForSlot",
-                        sum(RecoveryRow::waitingForSlot),
-                        "waitingForSpace",
-                        sum(RecoveryRow::waitingForSpace),
-                        "leastMs",
-                        leastMs(),
-                        "mostMs",
-                        mostMs(),
-                        "unrecoverable",
-                        unrecoverable(),
-                        "silentEms",
-                        silent().stream()
-                                .map(row -> Json.object(
-                                        "em",
-                                        row.em(),
-                                        "silentMs",
-                                        row.silentMs(),
-                                        "slotsBackInMs",
-                                        row.slotsBackInMs()))
-                                .toList()),
-                text());
+    Page page(final Diagnosis diagnosis) {
+        final Map<String, @Nullable Object> json = Json.object(
+                "missing",
+                missing(),
+                "missingAtRisk",
+                sum(RecoveryRow::missingAtRisk),
+                "missingOneLeft",
+                sum(RecoveryRow::missingOneLeft),
+                "missingMoreLeft",
+                sum(RecoveryRow::missingMoreLeft),
+                "missingUntold",
+                known.untold(),
+                "running",
+                steering.repositions(),
+                "repositionMs",
+                steering.repositionMs(),
+                "slots",
+                slots,
+                "slotsHeld",
+                held,
+                "slotsNeeded",
+                sum(RecoveryRow::slotsNeeded),
+                "waitingForSlot",
+                sum(RecoveryRow::waitingForSlot),
+                "waitingForSpace",
+                sum(RecoveryRow::waitingForSpace),
+                "leastMs",
+                leastMs(),
+                "mostMs",
+                mostMs(),
+                "unrecoverable",
+                unrecoverable(),
+                "silentEms",
+                silent().stream()
+                        .map(row -> Json.object(
+                                "em", row.em(), "silentMs", row.silentMs(), "slotsBackInMs", row.slotsBackInMs()))
+                        .toList());
+        json.putAll(diagnosis.page());
+        return Page.of(json, text(diagnosis));
     }
 
-    private String text() {
+    private String text(final Diagnosis diagnosis) {
         final List<String> lines = new ArrayList<>();
-        lines.add("missing   " + (missing() == 0 ? "nothing" : missingByRedundancy()));
+        lines.add("missing   " + (missing() == 0 ? "nothing" : missingByRedundancy() + known.neglect()));
         lines.add("running   " + Text.count(steering.repositions(), "reposition")
                 + (steering.repositionMs() == 0 ? "" : ", " + seconds(steering.repositionMs()) + " each on average")
                 + "; " + Text.count(held) + " of " + Text.count(slots, "slot") + " taken");
@@ -143,6 +147,9 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
         if (missing() > 0) {
             lines.add("time left " + timeLeft());
         }
+        if (!diagnosis.findings().isEmpty()) {
+            Status.addHealth(lines, diagnosis);
+        }
         return String.join("\n", lines);
     }
 
@@ -153,7 +160,7 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
     /** Silent extent managers that hold something up: others, or their own segments. */
     private List<ObstacleRow> silent() {
         return obstacles.stream()
-                .filter(row -> row.silentMs() > 0 && (row.slotsBackInMs() != 0 || of(row, RecoveryRow::missing) > 0))
+                .filter(row -> known.silent().stream().anyMatch(em -> em.em() == row.em()))
                 .toList();
     }
 
@@ -175,10 +182,10 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
                                     + "' if it is gone for good"
                             : "in " + Text.duration(row.slotsBackInMs())));
         }
-        if (of(row, RecoveryRow::missing) > 0) {
-            parts.add("nobody rebuilds its " + Text.count(of(row, RecoveryRow::missing), "missing segment"));
-        }
-        return String.join("; ", parts);
+        known.absent().stream()
+                .filter(em -> em.em() == row.em())
+                .forEach(em -> parts.add("nobody rebuilds its " + Text.count(em.segments(), "missing segment")));
+        return parts.isEmpty() ? "nobody would rebuild its segments" : String.join("; ", parts);
     }
 
     private String missingByRedundancy() {
@@ -186,7 +193,7 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
         add(parts, sum(RecoveryRow::missingAtRisk), "may lose no other one");
         add(parts, sum(RecoveryRow::missingOneLeft), "may lose one more");
         add(parts, sum(RecoveryRow::missingMoreLeft), "may lose several more");
-        return Text.count(missing(), "segment") + ": " + String.join(", ", parts);
+        return Text.count(missing(), "segment") + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
     }
 
     private static void add(final List<String> parts, final long count, final String extents) {
@@ -196,14 +203,17 @@ record Recovery(List<RecoveryRow> ems, List<ObstacleRow> obstacles, SteeringStat
     }
 
     private String timeLeft() {
-        if (sum(RecoveryRow::waitingForSpace) >= missing()) {
+        if (sum(RecoveryRow::waitingForSpace) >= Math.max(1, sum(RecoveryRow::missing))) {
             return "without end: all of them wait for space, a separate domain or a chunk to read from";
         }
         if (slots == 0) {
             return "without end: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
         }
-        if (silent().stream().anyMatch(row -> of(row, RecoveryRow::missing) > 0)) {
+        if (!known.absent().isEmpty()) {
             return "not known while an extent manager is silent";
+        }
+        if (sum(RecoveryRow::missing) == 0) {
+            return "not known before an extent manager begins";
         }
         return steering.repositionMs() == 0
                 ? "not known before the first reposition has ended"

@@ -131,7 +131,7 @@ public final class Status extends ListCommand {
     }
 
     /** The level, and each finding in a line of its own; 'health' tells the rest. */
-    private static void addHealth(final List<String> lines, final Diagnosis diagnosis) {
+    static void addHealth(final List<String> lines, final Diagnosis diagnosis) {
         lines.add("health    " + diagnosis.level()
                 + (diagnosis.findings().isEmpty() ? "" : "; 'stowage health' tells whom it concerns and what helps"));
         diagnosis.findings().forEach(finding -> lines.add("          " + finding.text()));

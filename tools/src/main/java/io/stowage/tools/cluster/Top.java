@@ -59,8 +59,7 @@ public final class Top extends ClientCommand {
         Recovery recovering = recovery;
         if (looked == null || recovering == null || System.nanoTime() - lookedNs > LOOK_NS) {
             looked = observe(operator).withFleet(operator);
-            recovering = Recovery.of(
-                    operator, looked.fleet().chunks(), looked.recovery(), looked.obstacles(), looked.steering());
+            recovering = Recovery.of(operator, looked);
             seen = looked;
             recovery = recovering;
             lookedNs = System.nanoTime();

@@ -49,9 +49,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
         json.put("commandsPerSecond", rates.commands());
         json.put("logBytesPerSecond", rates.logBytes());
         json.put("allocatedPerSecond", rates.allocated());
-        json.put(
-                "missing",
-                seen.recovery().stream().mapToLong(row -> row.missing()).sum());
+        json.put("missing", recovery.known().segments());
         json.put("repositions", seen.steering().repositions());
         json.put(
                 "worstNodes",

@@ -23,13 +23,16 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Concern;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.Silence;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -55,6 +58,7 @@ class DiagnosisTest {
         private SteeringStatus steering = STEERING;
         private List<RecoveryRow> recovery = List.of();
         private List<ObstacleRow> obstacles = List.of();
+        private Holdings holdings = Holdings.NONE;
         private Fleet fleet = Fleet.NONE;
 
         private Diagnosis diagnosis() {
@@ -70,6 +74,9 @@ class DiagnosisTest {
                     steering,
                     recovery,
                     obstacles,
+                    holdings,
+                    new ExtentSize(256 << 20, 50_000),
+                    List.of(),
                     fleet));
         }
     }
@@ -175,7 +182,28 @@ class DiagnosisTest {
 
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::code)
-                .containsExactly(HealthCode.REBUILD_IMPOSSIBLE);
+                .containsExactly(HealthCode.CHUNK_LOST, HealthCode.REBUILD_IMPOSSIBLE);
+    }
+
+    @Test
+    void shouldCountWhatIsOnLostChunksWhereTheServerDoesNotTellWhoseItIs() {
+        seen.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
+        seen.holdings = new Holdings(List.of(), Map.of(2, new Holdings.Contents(5, 0)));
+
+        assertThat(seen.diagnosis().findings())
+                .extracting(Finding::text)
+                .contains(
+                        "SEGMENT_MISSING: 5 segments to be rebuilt; no extent manager has said that it rebuilds them");
+    }
+
+    @Test
+    void shouldNotCallALostChunkEmptyWhileReportsAreAwaited() {
+        seen.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
+        seen.emsThatOweReports = List.of(7);
+
+        assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
+                .contains("1 chunk lost: what was there is not known")
+                .doesNotContain("chunk remove");
     }
 
     @Test
@@ -200,7 +228,6 @@ class DiagnosisTest {
         seen.fleet = new Fleet(
                 List.of(
                         chunk(1, Health.HEALTHY, Isolation.NONE),
-                        chunk(2, Health.LOST, Isolation.NONE),
                         chunk(3, Health.WARNING, Isolation.NONE),
                         chunk(4, Health.HEALTHY, Isolation.SUBHEALTH),
                         chunk(5, Health.HEALTHY, Isolation.SUBHEALTH),
@@ -211,7 +238,7 @@ class DiagnosisTest {
         assertThat(HealthCommand.text(seen.diagnosis(), 1, false)).isEqualTo("""
                 WARN CHUNK_FAULTY: 1 chunk with an error of its own
                     chunk 3 (n1:10203)
-                    -> look at the log of the storage daemon, and at the disk
+                    -> look at the log of the storage daemon, and at the disk; 'stowage chunk replace 3' if that fails
                 WARN CHUNK_ISOLATED: 2 chunks isolated: they get nothing new
                     chunk 4 (n1:10204)
                     and 1 more; --all names them

@@ -9,7 +9,10 @@ import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.Holdings;
+import io.stowage.server.health.Missing;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Look;
 import java.util.ArrayList;
@@ -39,10 +42,13 @@ class TopPageTest {
                     STEERING,
                     List.of(),
                     List.of(),
+                    Holdings.NONE,
+                    new ExtentSize(256 << 20, 50_000),
+                    List.of(),
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),
-            new Recovery(List.of(), List.of(), STEERING, 0, 0));
+            new Recovery(List.of(), List.of(), new Missing(List.of(), 0), STEERING, 0, 0));
 
     @Test
     void shouldFitAScreenHoweverManyChunksThereAre() {

@@ -1,0 +1,57 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HoldingRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What the server counts on chunks that are LOST or REMOVING, whether or not an extent manager speaks of it.
+ *
+ * @param ems    none where the server is too old to tell whose it is.
+ * @param chunks those that are not empty, by id.
+ */
+public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks) {
+    /** Of a cluster that holds nothing. */
+    public static final Holdings NONE = new Holdings(List.of(), Map.of());
+
+    /** What is on a chunk, in both tiers. */
+    public record Contents(long segments, long reservedBytes) {
+        static final Contents EMPTY = new Contents(0, 0);
+
+        private Contents and(final Contents other) {
+            return new Contents(segments + other.segments, reservedBytes + other.reservedBytes);
+        }
+    }
+
+    static Holdings of(final BlockingQueries state, final Fleet fleet) {
+        final Set<Integer> leaving = fleet.chunks().stream()
+                .filter(chunk -> chunk.health() == Health.LOST || chunk.adminState() == AdminState.REMOVING)
+                .map(ChunkRow::chunk)
+                .collect(Collectors.toSet());
+        final Map<Integer, Contents> chunks = new HashMap<>();
+        for (final SpaceRow row : leaving.isEmpty() ? List.<SpaceRow>of() : state.space()) {
+            final Contents contents =
+                    new Contents(row.segments(), row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx());
+            if (leaving.contains(row.chunk()) && !contents.equals(Contents.EMPTY)) {
+                chunks.merge(row.chunk(), contents, Contents::and);
+            }
+        }
+        return new Holdings(state.holdings(), chunks);
+    }
+
+    Contents on(final ChunkRow chunk) {
+        return chunks.getOrDefault(chunk.chunk(), Contents.EMPTY);
+    }
+
+    Contents on(final List<ChunkRow> some) {
+        return some.stream().map(this::on).reduce(Contents.EMPTY, Contents::and);
+    }
+}

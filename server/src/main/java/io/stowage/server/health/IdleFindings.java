@@ -1,0 +1,96 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chunks that have not failed, and still take nothing. */
+final class IdleFindings {
+    private IdleFindings() {}
+
+    static void add(final List<Finding> findings, final Observation seen) {
+        addUnheard(findings, seen.fleet());
+        addMaintenance(findings, seen.fleet());
+        addTooSmall(findings, seen);
+    }
+
+    private static void addUnheard(final List<Finding> findings, final Fleet fleet) {
+        final List<ChunkRow> chunks = fleet.chunks(chunk -> chunk.health() == Health.INITIALIZING);
+        if (!chunks.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.CHUNK_UNHEARD,
+                    Figures.count(chunks.size(), "chunk") + " registered, and not heard from since",
+                    chunks.stream()
+                            .map(chunk -> Concern.of("chunk", chunk.chunk(), fleet.name(chunk)))
+                            .toList()));
+        }
+    }
+
+    /** Silent chunks in maintenance have a finding of their own. */
+    private static void addMaintenance(final List<Finding> findings, final Fleet fleet) {
+        final Set<Integer> running = fleet.chunks(chunk -> chunk.health() != Health.DISCONNECTED).stream()
+                .map(ChunkRow::node)
+                .collect(Collectors.toSet());
+        final List<Concern> nodes = fleet.nodes().stream()
+                .filter(node -> node.maintenance() && running.contains(node.node()))
+                .map(node -> Concern.of("node", node.node(), fleet.nodeName(node.node())))
+                .toList();
+        if (!nodes.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.NODE_MAINTENANCE,
+                    Figures.count(nodes.size(), "node") + " in maintenance: "
+                            + (nodes.size() == 1 ? "it gets" : "they get") + " nothing new",
+                    nodes));
+        }
+    }
+
+    private static void addTooSmall(final List<Finding> findings, final Observation seen) {
+        final List<ChunkRow> chunks = tooSmall(seen);
+        if (chunks.isEmpty()) {
+            return;
+        }
+        final ExtentSize extent = seen.extent();
+        final boolean isRefusing =
+                chunks.stream().map(ChunkRow::pool).distinct().anyMatch(pool -> takesNothing(seen, pool));
+        findings.add(new Finding(
+                HealthCode.CHUNK_TOO_SMALL,
+                isRefusing ? Level.ERROR : Level.WARN,
+                Figures.count(chunks.size(), "chunk") + " in which no extent of " + Figures.bytes(extent.bytes())
+                        + " fits" + (isRefusing ? ": new data is refused" : ""),
+                chunks.stream()
+                        .map(chunk ->
+                                new Concern("chunk", chunk.chunk(), seen.fleet().name(chunk), size(chunk, extent)))
+                        .toList()));
+    }
+
+    static boolean hasTooSmall(final Observation seen, final int pool) {
+        return tooSmall(seen).stream().anyMatch(chunk -> chunk.pool() == pool);
+    }
+
+    private static List<ChunkRow> tooSmall(final Observation seen) {
+        return seen.fleet()
+                .chunks(chunk -> chunk.adminState() == AdminState.IN_USE
+                        && (chunk.health() == Health.HEALTHY || chunk.health() == Health.WARNING)
+                        && seen.extent().exceeds(chunk.capacityBytes(), chunk.performanceBytes()));
+    }
+
+    /** A pool without any capacity has no row. */
+    private static boolean takesNothing(final Observation seen, final int pool) {
+        final List<HeadroomRow> tiers =
+                seen.headroom().stream().filter(row -> row.pool() == pool).toList();
+        return tiers.isEmpty() || tiers.stream().anyMatch(seen::takesNoExtent);
+    }
+
+    private static String size(final ChunkRow chunk, final ExtentSize extent) {
+        final boolean isPerformance = extent.exceeds(chunk.performanceBytes());
+        final long bytes = isPerformance ? chunk.performanceBytes() : chunk.capacityBytes();
+        return bytes == 0
+                ? "offers no space"
+                : Figures.bytes(bytes) + (isPerformance ? " of PERFORMANCE" : "") + ", of which new data leaves "
+                        + Figures.percent(extent.reservePpm(), 1_000_000) + " free";
+    }
+}
