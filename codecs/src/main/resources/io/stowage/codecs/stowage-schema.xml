@@ -1100,11 +1100,11 @@
       <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from level 3 of the rules on, that it is allowed or last told to run"/>
       <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="The same of elevates"/>
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
-      <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
-      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
       <field name="segmentsOnLost" id="26" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are LOST"/>
       <field name="segmentsOnRemoving" id="27" type="uint64" presence="optional" sinceVersion="3" description="The same on chunks that are REMOVING and not LOST"/>
       <field name="reservedOnLeaving" id="28" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reserved on chunks of either kind, and not yet reported as stored"/>
+      <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
+      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
     </group>
   </sbe:message>
 

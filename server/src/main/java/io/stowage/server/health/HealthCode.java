@@ -61,7 +61,7 @@ public enum HealthCode {
     /** Daemons without their disks. */
     DISK_GONE(
             "Daemons do not find their disks. The segments there count as missing at once, unless the node is in maintenance.",
-            "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk remove CHUNK' for the old one",
+            "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk replace CHUNK' forgets the old one",
             Level.WARN),
     /** Two disks of one identity. */
     CHUNK_DUPLICATE(
@@ -71,7 +71,7 @@ public enum HealthCode {
     /** Lost chunks. */
     CHUNK_LOST(
             "Chunks were silent for too long, or their disks are gone: their segments count as missing, and are rebuilt elsewhere.",
-            "'stowage recover status' shows how far that is; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK'",
+            "'stowage recover status' shows how far that is; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK --wait'",
             Level.WARN),
     /** Silent chunks. */
     CHUNK_SILENT(
@@ -117,7 +117,7 @@ public enum HealthCode {
     /** Removals that wait for the operator. */
     CHUNK_EMPTIED(
             "Chunks that are being removed hold nothing any more.",
-            "stop the daemon, then 'stowage chunk complete-removal CHUNK'",
+            "'stowage chunk complete-removal CHUNK', or once more the command that began to replace or remove it; then the disk may be pulled",
             Level.WARN),
     /** Chunks that complain. */
     CHUNK_FAULTY(

@@ -93,7 +93,7 @@ final class LeavingFindings {
             return "start the node again; or 'stowage node replace " + name
                     + "' if another takes its place, 'stowage node remove " + name + "' if none does";
         }
-        return "'stowage chunk replace CHUNK' if a new disk takes its place, 'stowage chunk remove CHUNK' if none does";
+        return "'stowage chunk replace CHUNK' if a new disk takes its place, 'stowage chunk remove CHUNK --wait' if none does";
     }
 
     /** Those that are lost too are rebuilt, not emptied. */
