@@ -792,6 +792,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="chunk" id="4" type="uint32" sinceVersion="3" description="Tell what each has on this chunk; 0: of none"/>
   </sbe:message>
 
   <sbe:message name="PoolsQuery" id="154" description="Lists the storage pools">
@@ -1102,6 +1103,8 @@
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
       <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
       <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
+      <field name="chunkSegments" id="40" type="uint32" presence="optional" sinceVersion="3" description="Segments that it has reported on the chunk that was asked for"/>
+      <field name="chunkReservedBytes" id="41" type="int64" presence="optional" sinceVersion="3" description="Reserved on that chunk and not yet reported, bytes"/>
     </group>
   </sbe:message>
 

@@ -37,7 +37,7 @@ final class Meant {
             Map.entry("stowage drain", "try 'stowage chunk remove CHUNK', which evacuates it first"),
             Map.entry("stowage version", "try 'stowage --version'"),
             Map.entry("stowage help", "try 'stowage --help'"),
-            Map.entry("stowage node drain", "try 'stowage chunk remove CHUNK' for each of its chunks"),
+            Map.entry("stowage node drain", "try 'stowage node remove NODE', which empties it first"),
             Map.entry(
                     "stowage alloc --size",
                     "say how many extents with --count, and how large each is with --segment-size"),

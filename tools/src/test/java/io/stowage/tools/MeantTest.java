@@ -33,7 +33,7 @@ class MeantTest {
             alloc --size 1G          | say how many extents with --count, and how large each is with --segment-size (try 'stowage alloc --help')
             alloc --copies=2         | did you mean '--replicas'? (try 'stowage alloc --help')
             chunk list --sort-by x   | did you mean '--sort'? (try 'stowage chunk list --help')
-            chunk remove 3 --force   | did you mean '--yes'? (try 'stowage chunk remove --help')
+            pool remove 3 --force    | did you mean '--yes'? (try 'stowage pool remove --help')
             """)
     void shouldSayWhatIsMeant(final String typed, final String hint) {
         assertThat(Cli.run(typed.split(" ", -1)).complaint(ExitCode.USAGE)).endsWith(" is not known here; " + hint);

@@ -370,6 +370,26 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * Extent managers that have segments or reservations on a chunk: those that its removal waits for.
+     *
+     * @param chunk id.
+     * @return in the order of their ids; none of a chunk that is not known, or from a server before 0.3.
+     */
+    public List<HolderRow> holders(final int chunk) {
+        return listing(BlockingQueries::holder, after -> {
+            final var reply = ask(begin(new EmsQueryEncoder()).after(after).chunk(chunk), new EmsReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
+        });
+    }
+
+    private static @Nullable HolderRow holder(final EmsReplyDecoder.RowsDecoder row) {
+        return row.chunkSegments() == EmsReplyDecoder.RowsDecoder.chunkSegmentsNullValue()
+                        || (row.chunkSegments() | row.chunkReservedBytes()) == 0
+                ? null
+                : new HolderRow((int) row.em(), row.chunkSegments(), row.chunkReservedBytes());
+    }
+
+    /**
      * What is missing, running and waiting.
      *
      * @return one entry an extent manager, in the order of their ids.

@@ -18,6 +18,10 @@ import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -29,6 +33,9 @@ final class ExtentManagerQueries {
     private final RepositionTable repositions;
     private final QuotaTable quotas;
     private final ClusterTable cluster;
+    private final ChunkTable chunks;
+    private final SpaceRowTable spaceRows;
+    private final ReservationTable reservations;
     private final ExtentManagerSilence silence;
     private final IntPredicate isUsed;
     private final Page page = new Page();
@@ -42,6 +49,9 @@ final class ExtentManagerQueries {
         repositions = tables.repositions;
         quotas = tables.quotas;
         cluster = tables.cluster;
+        chunks = tables.chunks;
+        spaceRows = tables.spaceRows;
+        reservations = tables.reservations;
         silence = new ExtentManagerSilence(tables);
         this.replies = replies;
         isUsed = ems::isUsed;
@@ -58,6 +68,7 @@ final class ExtentManagerQueries {
         emsReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(emsReply.header(), query, ResultCode.OK, Reason.NONE);
         emsReply.next(page.next());
+        final int chunk = chunks.findById((int) emsQuery.chunk());
         final EmsReplyEncoder.RowsEncoder rows = emsReply.rowsCount(page.count());
         for (int em = page.first(), left = page.count(); left > 0; em++) {
             if (ems.isUsed(em)) {
@@ -83,7 +94,9 @@ final class ExtentManagerQueries {
                         .elevates(quotasOf(em, CommandKind.ELEVATE))
                         .unrecoverable(ems.missing(em, Missing.UNRECOVERABLE))
                         .silentMs(silence.silentMs(em, query.timestampMs()))
-                        .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()));
+                        .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()))
+                        .chunkSegments(chunk == RowTable.NONE ? 0 : segmentsOn(em, chunk))
+                        .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk));
                 left--;
             }
         }
@@ -121,6 +134,26 @@ final class ExtentManagerQueries {
                     ? Math.max(quotas.allowance(row), quotas.runs(row))
                     : quotas.bound(row);
             sum += quotas.kind(row) == kind.value() ? commands : 0;
+        }
+        return sum;
+    }
+
+    private long segmentsOn(final int em, final int chunk) {
+        long sum = 0;
+        for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
+            final int row = spaceRows.find(em, chunk, spaceClass);
+            sum += row == RowTable.NONE ? 0 : (long) spaceRows.segments(row) + spaceRows.rxSegments(row);
+        }
+        return sum;
+    }
+
+    private long reservedBytesOn(final int em, final int chunk) {
+        long sum = 0;
+        for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
+            for (int spaceClass = 0; ems.version(em, slot) != 0 && spaceClass < SpaceClass.COUNT; spaceClass++) {
+                final int row = reservations.find(em, slot, chunk, spaceClass);
+                sum += row == RowTable.NONE ? 0 : reservations.bytes(row) + reservations.rxBytes(row);
+            }
         }
         return sum;
     }

@@ -14,7 +14,7 @@ import org.agrona.MutableDirectBuffer;
  *   0 id              4 zone row + 1    8 rack row + 1   12 brick row + 1 (0: none)
  *  16 ip high                          24 ip low
  *  32 chunks         36 silent chunks  40 maintenance    44 placed by an operator
- *  48 maintenance until, ms            56 first chunk row + 1
+ *  48 maintenance until, ms            56 first chunk row + 1   60 hash of the former name (0: none)
  *  64 name (64)
  * </pre>
  */
@@ -31,7 +31,8 @@ public final class NodeTable extends RowTable {
     private static final int PLACED = MAINTENANCE + Integer.BYTES;
     private static final int MAINTENANCE_UNTIL = PLACED + Integer.BYTES;
     private static final int FIRST_CHUNK = MAINTENANCE_UNTIL + Long.BYTES;
-    private static final int NAME = FIRST_CHUNK + Long.BYTES;
+    private static final int FORMER_NAME = FIRST_CHUNK + Integer.BYTES;
+    private static final int NAME = FORMER_NAME + Integer.BYTES;
     private static final int STRIDE = NAME + Names.LENGTH;
 
     private final LongIndex byId;
@@ -117,6 +118,36 @@ public final class NodeTable extends RowTable {
 
     public boolean hasName(final int row, final DirectBuffer name, final int nameOffset) {
         return Names.equal(buffer, offset(row) + NAME, name, nameOffset);
+    }
+
+    /** Whether a name is the node's, or the one that its daemons still tell since it was renamed. */
+    public boolean answersTo(final int row, final DirectBuffer name, final int nameOffset) {
+        return hasName(row, name, nameOffset) || buffer.getInt(offset(row) + FORMER_NAME) == nameHash(name, nameOffset);
+    }
+
+    public boolean hasFormerName(final int row) {
+        return buffer.getInt(offset(row) + FORMER_NAME) != 0;
+    }
+
+    public void formerName(final int row, final DirectBuffer name, final int nameOffset) {
+        buffer.putInt(offset(row) + FORMER_NAME, nameHash(name, nameOffset));
+    }
+
+    /** Before a node is renamed. Of several names the first is kept: the daemons know no other. */
+    public void keepNameAsFormer(final int row) {
+        if (!hasFormerName(row)) {
+            formerName(row, buffer, offset(row) + NAME);
+        }
+    }
+
+    public void forgetFormerName(final int row) {
+        buffer.putInt(offset(row) + FORMER_NAME, 0);
+    }
+
+    /** Never 0. */
+    private static int nameHash(final DirectBuffer name, final int nameOffset) {
+        final int hash = Long.hashCode(Names.hash(0, name, nameOffset));
+        return hash == 0 ? 1 : hash;
     }
 
     /** Whether a row holds a node: false for a free row. */

@@ -10,6 +10,8 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.codecs.Role;
+import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
@@ -24,6 +26,7 @@ public final class NodeCommands {
     private final ClusterTable cluster;
     private final Topology topology;
     private final NodeTable nodes;
+    private final ChunkTable chunks;
     private final Renumbering renumbering;
     private final Troubles troubles;
     private final Replies replies;
@@ -43,6 +46,7 @@ public final class NodeCommands {
             final Tables tables, final Topology topology, final Renumbering renumbering, final Replies replies) {
         cluster = tables.cluster;
         nodes = tables.nodes;
+        chunks = tables.chunks;
         troubles = tables.troubles;
         this.topology = topology;
         this.renumbering = renumbering;
@@ -81,20 +85,40 @@ public final class NodeCommands {
         }
         final int known = nodes.findByIp(ipHigh, ipLow);
         if (known != RowTable.NONE && nodes.isPlaced(known)) {
-            if (nodes.hasName(known, names.buffer, PlaceNames.NODE) && topology.standsAt(known, names)) {
+            if (command.header().role() == Role.CHUNK && nodes.hasName(known, names.buffer, PlaceNames.NODE)) {
+                nodes.forgetFormerName(known);
+            }
+            if (nodes.answersTo(known, names.buffer, PlaceNames.NODE) && topology.standsAt(known, names)) {
                 reply(command, known);
             } else {
                 replies.send(command, ResultCode.CONFLICT, Reason.NODE_DIFFERS, nodes.id(known), 0);
             }
+        } else if (known == RowTable.NONE && isOfRemovedChunk(command)) {
+            // A daemon that still runs must not bring back the node that was removed with its chunk.
+            replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, command.header().sender());
         } else if (!isLookalike(command)) {
             if (known == RowTable.NONE) {
                 create(command, ipHigh, ipLow);
             } else {
-                nodes.name(known, names.buffer, PlaceNames.NODE);
+                if (nodes.hasFormerName(known)) {
+                    // An operator has named it already.
+                    nodes.formerName(known, names.buffer, PlaceNames.NODE);
+                } else {
+                    nodes.name(known, names.buffer, PlaceNames.NODE);
+                }
                 move(command, known);
                 reply(command, known);
             }
         }
+    }
+
+    private boolean isOfRemovedChunk(final CommandContext command) {
+        final int sender = (int) command.header().sender();
+        return cluster.level() >= RulesLevel.V0_3
+                && command.header().role() == Role.CHUNK
+                && sender != 0
+                && chunks.findById(sender) == RowTable.NONE
+                && cluster.isRemovedChunkId(sender);
     }
 
     private boolean isWellFormed(final DirectBuffer buffer, final int offset) {
@@ -179,6 +203,9 @@ public final class NodeCommands {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
         } else {
             names.read(PlaceNames.NODE, command.buffer(), name, isTrimmed());
+            if (cluster.level() >= RulesLevel.V0_3) {
+                nodes.keepNameAsFormer(node);
+            }
             nodes.name(node, names.buffer, PlaceNames.NODE);
             cluster.raiseNodeMapVersion();
             replies.send(command, ResultCode.OK);

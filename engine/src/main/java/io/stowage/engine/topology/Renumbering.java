@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
 
 /**
  * A node that has got another address stays the node that it was, with its id, place and chunks. It is known by two things together: one of its chunks registers it, and
- * under its name. Under another name the disk was moved to another machine. From level 3 of the rules on.
+ * under its name, or the one before a rename. Under another name the disk was moved to another machine. From level 3 of the rules on.
  */
 public final class Renumbering {
     private final ClusterTable cluster;
@@ -70,7 +70,7 @@ public final class Renumbering {
     }
 
     private boolean isCalled(final int node, final PlaceNames names) {
-        return node != RowTable.NONE && nodes.hasName(node, names.buffer, PlaceNames.NODE);
+        return node != RowTable.NONE && nodes.answersTo(node, names.buffer, PlaceNames.NODE);
     }
 
     /** Whether other chunks of the node speak long after this one's last word: then the disk has left, for a machine of the same name. */

@@ -7,6 +7,9 @@ import io.stowage.tools.output.Candidates;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Text;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import io.stowage.server.health.Fleet;
+import io.stowage.client.blocking.ChunkRow;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +43,27 @@ final class ChunkActions {
         /** Before anything is asked or done; scripts go on. */
         final void warnOf(final List<String> warnings) {
             warnings.forEach(warning -> terminal().error("warning: " + warning));
+        }
+
+        /**
+         * Empties the chunk and forgets it.
+         *
+         * @param next what follows for its node, once that is done.
+         */
+        final int drain(
+                final BlockingOperator operator,
+                final String verb,
+                final Confirmation confirmation,
+                final DrainOptions options,
+                final UnaryOperator<String> next) {
+            final Fleet fleet = Fleet.of(operator);
+            final ChunkRow row = FleetSearch.chunk(fleet, chunk);
+            final String subject = "chunk " + chunk + " (" + fleet.name(row) + ')';
+            final Drain drain = new Drain(operator, terminal(), fleet, List.of(row));
+            drain.run(verb + ' ' + subject + '?', confirmation, options);
+            final String done = subject + " is forgotten: its disk may be pulled now"
+                    + next.apply(fleet.nodeName(row.node()) + " (" + row.ip() + ')');
+            return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished(subject), drain.json("chunk", chunk));
         }
 
         /** For questions. */
@@ -126,14 +150,47 @@ final class ChunkActions {
         }
     }
 
+    /** Makes way for a new disk. */
+    @Command(
+            name = "replace",
+            description = "Replace a disk: wait until its chunk is emptied, or rebuilt if it is silent or lost, and forget it.")
+    static final class Replace extends OneChunk {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Mixin
+        private DrainOptions options = new DrainOptions();
+
+        @Override
+        int act(final BlockingOperator operator) {
+            return drain(
+                    operator,
+                    "Replace",
+                    confirmation,
+                    options,
+                    node -> "; an empty one in its place on " + node + " becomes a new chunk");
+        }
+    }
+
     /** Starts an evacuation. */
     @Command(name = "remove", description = "Start the removal of a chunk: it gets nothing new, and is evacuated.")
     static final class Remove extends OneChunk {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
+        @Option(
+                names = "--wait",
+                description = "Wait until it is emptied, or rebuilt if it is silent or lost, and forget it.")
+        private boolean waits;
+
+        @Option(names = "--force", description = "With --wait: start though the other chunks cannot take all that leaves.")
+        private boolean force;
+
         @Override
         int act(final BlockingOperator operator) {
+            if (waits) {
+                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force), _ -> "");
+            }
             final Removal removal = Removal.of(operator, chunk());
             warnOf(PoolWithout.warnings(operator, chunk()));
             confirmation.require("Remove " + label() + "? " + removal.text() + '.');

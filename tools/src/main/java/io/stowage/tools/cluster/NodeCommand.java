@@ -26,14 +26,15 @@ import picocli.CommandLine.Parameters;
 /** Nodes: the physical machines. */
 @Command(
         name = "node",
-        description = "Nodes: list, show, register, move, remove, maintenance.",
+        description = "Nodes: list, show, register, move, rename, replace, remove, maintenance.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
             NodeCommand.Register.class,
             NodeCommand.Move.class,
             NodeCommand.Rename.class,
-            NodeCommand.Remove.class,
+            NodeDrains.Replace.class,
+            NodeDrains.Remove.class,
             NodeCommand.Maintenance.class
         })
 public final class NodeCommand extends Group {
@@ -192,27 +193,6 @@ public final class NodeCommand extends Group {
             return tell(
                     operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
                     "node " + node + " stands in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
-                    "node",
-                    node);
-        }
-    }
-
-    /** Forgets a node. */
-    @Command(name = "remove", description = "Forget a node that has no chunks.")
-    static final class Remove extends ActionCommand {
-        @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
-
-        @Mixin
-        private Confirmation confirmation = new Confirmation();
-
-        @Override
-        protected int run(final BlockingOperator operator) {
-            final int node = named.node(operator);
-            confirmation.require("Forget node " + named.with(node) + "?");
-            return tell(
-                    operator.command(() -> operator.client().removeNode(node)),
-                    "node " + node + " is forgotten",
                     "node",
                     node);
         }

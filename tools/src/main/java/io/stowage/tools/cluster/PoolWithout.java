@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import io.stowage.codecs.Health;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a pool still takes once a chunk is gone. An engine in this process finds it by the same rules: it is told the cluster's settings, and of the chunks that
+ * What a pool still takes once some chunks are gone. An engine in this process finds it by the same rules: it is told the cluster's settings, and of the chunks that
  * stay, which are empty there.
  */
 final class PoolWithout {
@@ -33,30 +35,41 @@ final class PoolWithout {
     private final List<ConfigRow> config;
     private final List<ChunkRow> left;
 
-    private PoolWithout(final Fleet fleet, final List<ConfigRow> config, final ChunkRow gone) {
+    PoolWithout(final Fleet fleet, final List<ConfigRow> config, final int pool, final Set<Integer> gone) {
         this.fleet = fleet;
         this.config = config;
         left = fleet.chunks().stream()
-                .filter(chunk -> chunk.pool() == gone.pool()
-                        && chunk.chunk() != gone.chunk()
-                        && chunk.adminState() == AdminState.IN_USE)
+                .filter(chunk -> chunk.pool() == pool
+                        && !gone.contains(chunk.chunk())
+                        && chunk.adminState() == AdminState.IN_USE
+                        && chunk.health() != Health.LOST)
                 .toList();
+    }
+
+    /** The chunks that stay. */
+    List<ChunkRow> left() {
+        return left;
     }
 
     /** What the removal of a chunk would put an end to: a clause for each tier that would take no new data any more. */
     static List<String> warnings(final BlockingOperator operator, final int chunk) {
+        return warnings(operator, Set.of(chunk));
+    }
+
+    /** The same of several chunks. */
+    static List<String> warnings(final BlockingOperator operator, final Set<Integer> chunks) {
         if (operator.rules().level() < RulesLevel.V0_3) {
             return List.of();
         }
         final Fleet fleet = Fleet.of(operator);
-        final ChunkRow gone = FleetSearch.chunk(fleet, chunk);
-        final PoolWithout pool = new PoolWithout(fleet, operator.config(), gone);
-        final List<HeadroomRow> rooms = operator.headroom();
+        final List<ChunkRow> gone = chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
         final List<String> warnings = new ArrayList<>();
-        for (final HeadroomRow room : rooms) {
+        for (final HeadroomRow room : operator.headroom()) {
             final WorstLoss loss = WorstLoss.of(room, operator.worstLosses(), fleet);
-            if (room.pool() == gone.pool() && capacity(gone, room.tier()) > 0 && room.newBytes() > 0 && loss != null) {
-                final String warning = pool.warning(room, loss.loss().widest());
+            final boolean isTouched = gone.stream().anyMatch(chunk -> chunk.pool() == room.pool() && capacity(chunk, room.tier()) > 0);
+            if (isTouched && room.newBytes() > 0 && loss != null) {
+                final String warning = new PoolWithout(fleet, operator.config(), room.pool(), chunks)
+                        .warning(room, loss.loss().widest(), gone.size() == 1 ? "this chunk is" : "these chunks are");
                 if (!warning.isEmpty()) {
                     warnings.add(warning);
                 }
@@ -65,14 +78,14 @@ final class PoolWithout {
         return warnings;
     }
 
-    private String warning(final HeadroomRow room, final int widest) {
+    private String warning(final HeadroomRow room, final int widest, final String subject) {
         final long capacityBytes =
                 left.stream().mapToLong(chunk -> capacity(chunk, room.tier())).sum();
         final long fillableBytes = fillable(room.tier(), Math.max(1, widest));
         if (fillableBytes > room.allocatedBytes()) {
             return "";
         }
-        return "the pool takes no new data on its " + room.tier() + " tier once this chunk is gone: "
+        return "the pool takes no new data on its " + room.tier() + " tier once " + subject + " gone: "
                 + (fillableBytes == 0
                         ? "too few nodes are left for extents of " + Text.count(widest, "segment")
                         : "it is " + Text.percent(room.allocatedBytes(), capacityBytes)
@@ -134,7 +147,7 @@ final class PoolWithout {
                 Map.of(tier.name(), Map.of("total", capacity(chunk, tier))))));
     }
 
-    private static long capacity(final ChunkRow chunk, final Tier tier) {
+    static long capacity(final ChunkRow chunk, final Tier tier) {
         return tier == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes();
     }
 }

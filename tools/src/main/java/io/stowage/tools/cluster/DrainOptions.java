@@ -1,0 +1,27 @@
+package io.stowage.tools.cluster;
+
+import picocli.CommandLine.Option;
+
+/** The options of commands that empty chunks. A mixin. */
+final class DrainOptions {
+    @Option(names = "--no-wait", description = "Start it, say what it waits for, and end. Run it again to go on.")
+    private boolean noWait;
+
+    @Option(names = "--force", description = "Start it though the other chunks cannot take all that leaves.")
+    private boolean force;
+
+    /** For a command that has options of its own. */
+    static DrainOptions waiting(final boolean isForced) {
+        final DrainOptions options = new DrainOptions();
+        options.force = isForced;
+        return options;
+    }
+
+    boolean waits() {
+        return !noWait;
+    }
+
+    boolean isForced() {
+        return force;
+    }
+}
