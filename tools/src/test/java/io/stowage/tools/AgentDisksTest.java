@@ -68,6 +68,49 @@ class AgentDisksTest {
         }
     }
 
+    /** In a process of its own, for the signal. */
+    @Test
+    void shouldTakeUpNewDisksWithoutARestart() throws IOException, InterruptedException {
+        final int port = FreePorts.inARow(4);
+        final Path home = Files.createDirectories(directory.resolve("agent"));
+        final Path first = directory.resolve("disk-1");
+        final String disks = "agent { data-ip = \"127.0.0.1\", first-port = " + port + ", keep-alive-interval = 200ms,"
+                + " chunk-directories = [\"" + first + "\"%s] }";
+        final Path file = Files.writeString(home.resolve("stowage.conf"), disks.replace("%s", ""));
+        try (TestServer server = TestServer.launch(directory.resolve("server"));
+                ServerProcess agent = ServerProcess.start(
+                        List.of("env", "--default-signal=HUP"),
+                        List.of(),
+                        Program.present(),
+                        Stowage.class.getName(),
+                        "agent",
+                        "--dir",
+                        home.toString(),
+                        "--connect",
+                        server.endpoint())) {
+            agent.await("chunk 1 is HEALTHY");
+            final ProcessBuilder hangup = new ProcessBuilder("sh", "-c", "kill -HUP " + agent.pid());
+
+            Files.writeString(file, "agent {");
+            hangup.start().waitFor();
+            agent.await("not reloaded");
+
+            Files.writeString(file, disks.replace("%s", ", \"" + directory.resolve("disk-2") + '"'));
+            hangup.start().waitFor();
+            agent.await("chunk 2 is HEALTHY");
+
+            // when a disk that works is replaced
+            assertThat(server.run("chunk", "replace", "1", "--yes").out()).contains("may be pulled now");
+            agent.await("it was removed");
+            Files.move(first, directory.resolve("away"), StandardCopyOption.ATOMIC_MOVE);
+            Files.createDirectory(first);
+
+            // then
+            agent.await("chunk 3 is HEALTHY");
+            awaitHealth(server, port, Map.of(1, "HEALTHY", 2, "HEALTHY")::equals);
+        }
+    }
+
     /** Whoever tries things out makes a new server now and then, and keeps the agent's directory. */
     @Test
     void shouldServeANewClusterWithDisksThatHaveNoData() throws InterruptedException {

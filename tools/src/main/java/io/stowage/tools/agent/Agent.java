@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "agent",
         description =
                 "Run a storage node's agent, until Ctrl-C: registers this machine and its chunks, and keeps them alive with what"
-                        + " it measures. Its log goes to standard error.")
+                        + " it measures. SIGHUP makes it read its chunk directories again. Its log goes to standard error.")
 public final class Agent implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -43,10 +43,8 @@ public final class Agent implements Runnable {
         final Terminal terminal = Stowage.of(spec).terminal();
         connect.directory().create();
         final Path directory = connect.directory().ofServerOrMember();
-        final Settings settings = Settings.load(
-                connect.directory().configurationFile(directory),
-                Stowage.of(spec).overrides());
-        settings.doubts().forEach(doubt -> terminal.error("warning: " + doubt));
+        final Hangup hangup = Hangup.listen();
+        final Settings settings = settings(directory);
         try (Running running = Running.until(seconds, spec.commandLine());
                 ServerConnection connection = connect.open();
                 NodeAgent agent = NodeAgent.start(options, settings, directory, connection)) {
@@ -54,8 +52,19 @@ public final class Agent implements Runnable {
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
             while (running.goesOn()) {
+                if (hangup.take()) {
+                    agent.reload(options, () -> settings(directory));
+                }
                 running.idle(agent.poll());
             }
         }
+    }
+
+    private Settings settings(final Path directory) {
+        final Settings settings = Settings.load(
+                connect.directory().configurationFile(directory),
+                Stowage.of(spec).overrides());
+        settings.doubts().forEach(doubt -> Stowage.of(spec).terminal().error("warning: " + doubt));
+        return settings;
     }
 }

@@ -83,6 +83,11 @@ public final class AgentOptions {
                 : chunkDirectories;
     }
 
+    /** Whether the command line names the directories, so that the configuration's do not count. */
+    boolean areDirectoriesTold() {
+        return !chunkDirectories.isEmpty();
+    }
+
     /** Whether a number of chunks was told, rather than left to the default. */
     boolean isCountTold() {
         return chunks != null;

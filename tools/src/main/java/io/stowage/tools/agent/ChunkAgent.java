@@ -80,6 +80,7 @@ final class ChunkAgent implements AutoCloseable {
     private long markNs;
     private int emptyLooks;
     private boolean mayChangeCluster;
+    private boolean isRemoved;
 
     ChunkAgent(
             final ChunkSite site,
@@ -125,6 +126,10 @@ final class ChunkAgent implements AutoCloseable {
             client = null;
             ackCount = 0;
             return 1;
+        }
+        if (isRemoved && System.nanoTime() - lookNs >= 0) {
+            // No keepalive looks any more, and a new disk may take this one's place.
+            look();
         }
         if (isStopped() && mayPass && System.nanoTime() - retryNs > 0) {
             return reconnect(open);
@@ -193,6 +198,9 @@ final class ChunkAgent implements AutoCloseable {
         emptyLooks = look.place() == ChunkDisks.Place.EMPTY ? emptyLooks + 1 : 0;
         place = look.place();
         goneText = look.text();
+        if (isRemoved) {
+            return;
+        }
         switch (place) {
             case ITS_OWN -> {}
             case EMPTY -> trouble("its disk is gone: " + look.text());
@@ -360,6 +368,7 @@ final class ChunkAgent implements AutoCloseable {
     private final class Listener implements ChunkListener {
         @Override
         public void onRegistered(final int chunk, final int node) {
+            isRemoved = false;
             LOGGER.info("chunk {} of node {}: port {}, {}", chunk, node, site.port(), site.directory());
         }
 
@@ -391,11 +400,24 @@ final class ChunkAgent implements AutoCloseable {
 
         @Override
         public void onRefused(final ResultCode result, final Reason reason, final long expected, final long found) {
-            trouble(result + ": " + ResultText.of(result, reason, expected, found));
+            final String text = ResultText.of(result, reason, expected, found);
+            if (reason == Reason.NODE_DIFFERS) {
+                // No trouble: the chunk registers all the same.
+                LOGGER.info("port {}: {}", site.port(), text);
+            } else {
+                trouble(result + ": " + text);
+            }
         }
 
         @Override
         public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
+            isRemoved = reason == Reason.CHUNK_REMOVED;
+            if (isRemoved) {
+                mayPass = false;
+                trouble("it was removed, and its disk may be pulled; an empty one at " + site.directory()
+                        + " becomes a new chunk");
+                return;
+            }
             // Whoever is refused by a wrong secret or another cluster's server is taken once that was put right there.
             mayPass = result == ResultCode.NOT_AUTHORISED || result == ResultCode.WRONG_CLUSTER;
             retryNs = System.nanoTime() + RETRY_NS;

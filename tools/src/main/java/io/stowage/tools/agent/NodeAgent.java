@@ -10,6 +10,9 @@ import io.stowage.tools.connect.ServerConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import io.stowage.tools.ToolException;
+import io.stowage.server.config.Key;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,7 @@ final class NodeAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeAgent.class);
 
     private final Path dataDirectory;
+    private final SitePlanner planner;
     private final SiteMeter meter;
     private final List<ChunkAgent> chunks = new ArrayList<>();
     private final @Nullable PathWatch paths;
@@ -41,6 +45,7 @@ final class NodeAgent implements AutoCloseable {
         this.plan = plan;
         this.connection = connection;
         disks = new ChunkDisks(probe, state.dataIp());
+        planner = new SitePlanner(probe, dataDirectory);
         meter = new SiteMeter(probe);
         paths = PathWatch.start(state.dataIp(), state.takenPorts());
     }
@@ -81,6 +86,47 @@ final class NodeAgent implements AutoCloseable {
         }
         tellWhetherServed();
         return work;
+    }
+
+    /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
+    void reload(final AgentOptions options, final Supplier<Settings> configuration) {
+        final AgentState next;
+        try {
+            final Settings settings = options.over(configuration.get());
+            final List<Path> named = options.directories(settings);
+            next = state.with(
+                    named.isEmpty()
+                            ? planner.extend(state, settings.count(Key.AGENT_CHUNKS), plan.firstPort())
+                            : planner.named(named, state, plan.firstPort()));
+            next.save(dataDirectory);
+        } catch (final ToolException | IllegalArgumentException faulty) {
+            LOGGER.warn("not reloaded, and all goes on as before: {}", faulty.getMessage());
+            return;
+        }
+        final Set<Integer> answered = state.takenPorts();
+        state = next;
+        final List<ChunkAgent> dropped = new ArrayList<>(chunks);
+        chunks.clear();
+        for (final ChunkSite site : next.sites()) {
+            final ChunkAgent agent = dropped.stream()
+                    .filter(chunk -> chunk.site().port() == site.port()
+                            && chunk.site().directory().equals(site.directory()))
+                    .findFirst()
+                    .orElseGet(() -> chunk(site));
+            dropped.remove(agent);
+            chunks.add(agent);
+            if (paths != null && !answered.contains(site.port())) {
+                paths.answerAt(site.port());
+            }
+        }
+        for (final ChunkAgent chunk : dropped) {
+            LOGGER.info("chunk {} is no longer served at {}", chunk.chunk(), chunk.site().directory());
+            chunk.close();
+        }
+        LOGGER.info(
+                "reloaded: {} chunks{}",
+                chunks.size(),
+                options.areDirectoriesTold() ? "; --chunk-dir counts, and not agent.chunk-directories" : "");
     }
 
     /** One chunk speaks for the network of the node: the first whose disk is there. */

@@ -126,10 +126,10 @@ final class Drain {
         String said = "";
         long pauseNs = FIRST_PAUSE_NS;
         try {
-            for (Outcome refusal = forgetEmpty(); !isDone(); refusal = forgetEmpty()) {
+            for (String refusal = forgetEmpty(); !isDone(); refusal = forgetEmpty()) {
                 final Holdouts holdouts = new Holdouts(operator, left);
                 holders = holdouts.json();
-                waitsFor = holdouts.isEmpty() ? refusal.text() : "waiting for " + holdouts.text();
+                waitsFor = holdouts.isEmpty() ? refusal : "waiting for " + holdouts.text();
                 for (final String remedy : holdouts.remedies()) {
                     if (told.add(remedy)) {
                         progress.clear();
@@ -141,7 +141,8 @@ final class Drain {
                 }
                 if (terminal.isScreen() || !waitsFor.equals(said)) {
                     said = waitsFor;
-                    progress.say(said);
+                    // A line that wraps cannot be replaced.
+                    progress.say(said.substring(0, Math.min(said.length(), terminal.look().width() - 1)));
                 }
                 pause(pauseNs);
                 pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
@@ -153,8 +154,13 @@ final class Drain {
     }
 
     /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */
-    private Outcome forgetEmpty() {
-        Outcome refusal = outcome();
+    private String forgetEmpty() {
+        final List<Integer> owing = operator.emsThatOweReports();
+        if (!owing.isEmpty()) {
+            // A chunk that seems empty may hold what they have not told yet.
+            return "waiting for a full report of extent manager " + owing.getFirst();
+        }
+        String refusal = "";
         for (final int chunk : List.copyOf(left)) {
             final Outcome outcome = operator.command(() -> operator.client().completeRemoval(chunk, false));
             position = outcome.position();
@@ -162,7 +168,7 @@ final class Drain {
                 left.remove(chunk);
             } else {
                 switch (outcome.reason()) {
-                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> refusal = outcome;
+                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> refusal = outcome.text();
                     case NOT_REMOVING ->
                         throw new ToolException("somebody has cancelled the removal of chunk " + chunk
                                 + "; run this again if it is to go after all");
