@@ -89,7 +89,7 @@ class NodeWorkTest {
     void shouldDeclareADeadNodeLostAndSpareItsSuccessor() {
         script("""
                 {"command":"maintenance","node":3,"on":true}
-                {"command":"diskGone","role":"CHUNK","ip":"10.0.0.3","port":10201}
+                {"command":"diskGone","chunk":3,"incarnation":1,"ip":"10.0.0.3","port":10201}
                 {"command":"setConfig","key":"EM_SESSION_TIMEOUT_MS","value":1000}
                 """);
         addChunk(4, 3, 1024);

@@ -47,6 +47,8 @@ class RulesLevelTest {
     @CsvSource({
         "too-few-sources.jsonl, '\"expected\":4'",
         "limit-zero.jsonl, '\"elevates\":0'",
+        "renamed-node.jsonl, '\"result\":\"OK\"'",
+        "removed-node.jsonl, CHUNK_REMOVED",
         "poor-node-needed.jsonl, '\"isolation\":\"NONE\"'"
     })
     void shouldRecoverAsVersion02AtItsLevel(final String file, final String firstDifference) throws IOException {
