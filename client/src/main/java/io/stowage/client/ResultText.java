@@ -122,7 +122,8 @@ public final class ResultText {
             case UNKNOWN_POOL -> "no such storage pool; create it first";
             case POOL_NOT_EMPTY -> "the pool still has " + found + " chunks; move or remove them first";
             case POOL_DIFFERS -> "the chunk is registered in another pool; move it, or name that pool";
-            case NODE_DIFFERS -> "the node of that address has another name or place, and keeps them; 'stowage node rename' and 'stowage node move' change them";
+            case NODE_DIFFERS ->
+                "the node of that address has another name or place, and keeps them; 'stowage node rename' and 'stowage node move' change them";
             case DISK_FULL ->
                 "the journal needs " + expected + " bytes and " + found + " are free; make room on its disk";
             case UNKNOWN_KEY -> "no configuration key has number " + found + "; list the configuration";

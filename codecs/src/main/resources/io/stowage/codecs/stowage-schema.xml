@@ -792,7 +792,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
-    <field name="chunk" id="4" type="uint32" sinceVersion="3" description="Tell what each has on this chunk; 0: of none"/>
+    <field name="ofChunk" id="4" type="uint32" sinceVersion="3" description="Tell what each has on this chunk; 0: of none"/>
   </sbe:message>
 
   <sbe:message name="PoolsQuery" id="154" description="Lists the storage pools">

@@ -89,7 +89,7 @@ class NodeWorkTest {
     void shouldDeclareADeadNodeLostAndSpareItsSuccessor() {
         script("""
                 {"command":"maintenance","node":3,"on":true}
-                {"command":"diskGone","chunk":3,"incarnation":1,"ip":"10.0.0.3","port":10201}
+                {"command":"diskGone","incarnation":1,"ip":"10.0.0.3","port":10201}
                 {"command":"setConfig","key":"EM_SESSION_TIMEOUT_MS","value":1000}
                 """);
         addChunk(4, 3, 1024);
@@ -145,7 +145,9 @@ class NodeWorkTest {
     }
 
     private List<String> chunks(final String field) {
-        return server.run("chunk", "list", "--json").json().valueStream()
+        return server.run("chunk", "list", "--json")
+                .json()
+                .valueStream()
                 .map(chunk -> chunk.get(field).asString())
                 .toList();
     }

@@ -377,7 +377,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public List<HolderRow> holders(final int chunk) {
         return listing(BlockingQueries::holder, after -> {
-            final var reply = ask(begin(new EmsQueryEncoder()).after(after).chunk(chunk), new EmsReplyDecoder());
+            final var reply = ask(begin(new EmsQueryEncoder()).after(after).ofChunk(chunk), new EmsReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }

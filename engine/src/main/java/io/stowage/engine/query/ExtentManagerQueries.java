@@ -12,16 +12,16 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
-import io.stowage.engine.state.RulesLevel;
-import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -68,7 +68,7 @@ final class ExtentManagerQueries {
         emsReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(emsReply.header(), query, ResultCode.OK, Reason.NONE);
         emsReply.next(page.next());
-        final int chunk = chunks.findById((int) emsQuery.chunk());
+        final int chunk = chunks.findById((int) emsQuery.ofChunk());
         final EmsReplyEncoder.RowsEncoder rows = emsReply.rowsCount(page.count());
         for (int em = page.first(), left = page.count(); left > 0; em++) {
             if (ems.isUsed(em)) {

@@ -7,10 +7,10 @@ import io.stowage.codecs.RegisterNodeReplyEncoder;
 import io.stowage.codecs.RemoveNodeDecoder;
 import io.stowage.codecs.RenameNodeDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
-import io.stowage.codecs.Role;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
@@ -95,7 +95,12 @@ public final class NodeCommands {
             }
         } else if (known == RowTable.NONE && isOfRemovedChunk(command)) {
             // A daemon that still runs must not bring back the node that was removed with its chunk.
-            replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, command.header().sender());
+            replies.send(
+                    command,
+                    ResultCode.CONFLICT,
+                    Reason.CHUNK_REMOVED,
+                    0,
+                    command.header().sender());
         } else if (!isLookalike(command)) {
             if (known == RowTable.NONE) {
                 create(command, ipHigh, ipLow);

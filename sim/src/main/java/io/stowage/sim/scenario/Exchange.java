@@ -1,6 +1,7 @@
 package io.stowage.sim.scenario;
 
 import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RegisterChunkDecoder;
 import io.stowage.codecs.Role;
@@ -112,7 +113,8 @@ final class Exchange {
                 address(fields, role, em, memory.emIncarnation(em));
             }
             case CHUNK -> {
-                final int chunk = fields.uint32(CHUNK);
+                // Of a disk that is gone only the address is told.
+                final int chunk = templateId == DiskGoneDecoder.TEMPLATE_ID ? 0 : fields.uint32(CHUNK);
                 address(fields, role, chunk, memory.chunkIncarnation(chunk));
             }
             // A chunk that had an id asks for it as its sender.

@@ -5,14 +5,14 @@ import io.stowage.codecs.Role;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.NodeProbe;
 import io.stowage.probe.Reading;
+import io.stowage.server.config.Key;
+import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ServerConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import io.stowage.tools.ToolException;
-import io.stowage.server.config.Key;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +120,10 @@ final class NodeAgent implements AutoCloseable {
             }
         }
         for (final ChunkAgent chunk : dropped) {
-            LOGGER.info("chunk {} is no longer served at {}", chunk.chunk(), chunk.site().directory());
+            LOGGER.info(
+                    "chunk {} is no longer served at {}",
+                    chunk.chunk(),
+                    chunk.site().directory());
             chunk.close();
         }
         LOGGER.info(

@@ -1,16 +1,16 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Candidates;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Text;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import io.stowage.server.health.Fleet;
-import io.stowage.client.blocking.ChunkRow;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -153,7 +153,8 @@ final class ChunkActions {
     /** Makes way for a new disk. */
     @Command(
             name = "replace",
-            description = "Replace a disk: wait until its chunk is emptied, or rebuilt if it is silent or lost, and forget it.")
+            description =
+                    "Replace a disk: wait until its chunk is emptied, or rebuilt if it is silent or lost, and forget it.")
     static final class Replace extends OneChunk {
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -183,7 +184,9 @@ final class ChunkActions {
                 description = "Wait until it is emptied, or rebuilt if it is silent or lost, and forget it.")
         private boolean waits;
 
-        @Option(names = "--force", description = "With --wait: start though the other chunks cannot take all that leaves.")
+        @Option(
+                names = "--force",
+                description = "With --wait: start though the other chunks cannot take all that leaves.")
         private boolean force;
 
         @Override

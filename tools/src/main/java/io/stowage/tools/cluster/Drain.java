@@ -142,7 +142,8 @@ final class Drain {
                 if (terminal.isScreen() || !waitsFor.equals(said)) {
                     said = waitsFor;
                     // A line that wraps cannot be replaced.
-                    progress.say(said.substring(0, Math.min(said.length(), terminal.look().width() - 1)));
+                    progress.say(said.substring(
+                            0, Math.min(said.length(), terminal.look().width() - 1)));
                 }
                 pause(pauseNs);
                 pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
@@ -167,13 +168,13 @@ final class Drain {
             if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
                 left.remove(chunk);
             } else {
-                switch (outcome.reason()) {
-                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> refusal = outcome.text();
+                refusal = switch (outcome.reason()) {
+                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> outcome.text();
                     case NOT_REMOVING ->
                         throw new ToolException("somebody has cancelled the removal of chunk " + chunk
                                 + "; run this again if it is to go after all");
                     default -> throw new ToolException(outcome.text());
-                }
+                };
             }
         }
         return refusal;

@@ -47,7 +47,10 @@ final class NodeDrains {
         abstract int act(BlockingOperator operator, Fleet fleet, NodeRow node, List<ChunkRow> chunks);
 
         final Drain drain(
-                final BlockingOperator operator, final Fleet fleet, final List<ChunkRow> chunks, final String question) {
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final List<ChunkRow> chunks,
+                final String question) {
             final Drain drain = new Drain(operator, terminal(), fleet, chunks);
             drain.run(question, confirmation, options);
             return drain;
@@ -60,7 +63,9 @@ final class NodeDrains {
     }
 
     /** Forgets a node. */
-    @Command(name = "remove", description = "Remove a node: wait until its chunks are emptied or rebuilt, and forget all.")
+    @Command(
+            name = "remove",
+            description = "Remove a node: wait until its chunks are emptied or rebuilt, and forget all.")
     static final class Remove extends OneNode {
         @Override
         int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
@@ -74,7 +79,9 @@ final class NodeDrains {
             return tell(
                     operator.command(() -> operator.client().removeNode(id)),
                     "node " + id + " is forgotten"
-                            + (chunks.isEmpty() ? "" : " with its chunks: " + fleet.nodeName(id) + " may be switched off now"),
+                            + (chunks.isEmpty()
+                                    ? ""
+                                    : " with its chunks: " + fleet.nodeName(id) + " may be switched off now"),
                     drain.json("node", id));
         }
     }
@@ -82,15 +89,17 @@ final class NodeDrains {
     /** Forgets the chunks of a node, and keeps the node. */
     @Command(
             name = "replace",
-            description = "Replace a machine: wait until its chunks are emptied or rebuilt, and forget them. The node keeps"
-                    + " its id, name and place for the new machine at the same address.")
+            description =
+                    "Replace a machine: wait until its chunks are emptied or rebuilt, and forget them. The node keeps"
+                            + " its id, name and place for the new machine at the same address.")
     static final class Replace extends OneNode {
         @Override
         int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
             final int id = node.node();
             final List<ChunkRow> old = ofOldMachine(chunks);
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
-            final String kept = "what works and joined later is taken for the new machine, and stays: " + Drain.names(staying);
+            final String kept =
+                    "what works and joined later is taken for the new machine, and stays: " + Drain.names(staying);
             final Drain drain = drain(
                     operator,
                     fleet,
@@ -98,10 +107,12 @@ final class NodeDrains {
                     "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
                             + (staying.isEmpty() ? "" : " (" + kept + ')') + '?');
             final String done = staying.isEmpty()
-                    ? "node " + id + " has no chunks any more: the old machine may be switched off now, and the new one is"
+                    ? "node " + id
+                            + " has no chunks any more: the old machine may be switched off now, and the new one is"
                             + " awaited at " + node.dataIp() + ", with empty disks"
                     : "node " + id + " is rid of its dead chunks; " + kept;
-            return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id), drain.json("node", id));
+            return tell(
+                    drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id), drain.json("node", id));
         }
 
         /** A dead machine's successor may be there already: then its chunks work, and are younger than all dead ones. */

@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import io.stowage.codecs.Health;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,11 +62,13 @@ final class PoolWithout {
             return List.of();
         }
         final Fleet fleet = Fleet.of(operator);
-        final List<ChunkRow> gone = chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
+        final List<ChunkRow> gone =
+                chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
         final List<String> warnings = new ArrayList<>();
         for (final HeadroomRow room : operator.headroom()) {
             final WorstLoss loss = WorstLoss.of(room, operator.worstLosses(), fleet);
-            final boolean isTouched = gone.stream().anyMatch(chunk -> chunk.pool() == room.pool() && capacity(chunk, room.tier()) > 0);
+            final boolean isTouched =
+                    gone.stream().anyMatch(chunk -> chunk.pool() == room.pool() && capacity(chunk, room.tier()) > 0);
             if (isTouched && room.newBytes() > 0 && loss != null) {
                 final String warning = new PoolWithout(fleet, operator.config(), room.pool(), chunks)
                         .warning(room, loss.loss().widest(), gone.size() == 1 ? "this chunk is" : "these chunks are");
