@@ -86,7 +86,12 @@ final class LeavingFindings {
             return HealthCode.CHUNK_EMPTIED.hint();
         }
         final @Nullable NodeRow node = seen.fleet().node(lost.getFirst().node());
+        // A daemon that tells of its disk shows that its node runs.
+        final boolean isDiskGone = seen.troubles().stream()
+                .anyMatch(trouble -> trouble.kind() == TroubleKind.DISK_GONE
+                        && lost.stream().anyMatch(chunk -> chunk.chunk() == trouble.subject()));
         if (node != null
+                && !isDiskGone
                 && node.chunks() == lost.size()
                 && lost.stream().allMatch(chunk -> chunk.node() == node.node())) {
             final String name = seen.fleet().nodeName(node.node());
