@@ -222,13 +222,13 @@ class OperatorsWeekIT {
                     .filter(command -> command.startsWith(choice))
                     .toList();
             assertThat(commands).as("'%s' in %s", choice, finding).hasSize(1);
-            run(commands.getFirst());
+            run(commands.getFirst() + (choice.endsWith("maintenance") ? "" : " --yes"));
         }
 
         private String run(final String command) {
             final List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
             words.addAll(List.of("--timeout", "60", "--dir", fleet.root().toString()));
-            final Cli.Result result = Cli.answering("yes\n", words.toArray(String[]::new));
+            final Cli.Result result = Cli.run(words.toArray(String[]::new));
             System.out.println("$ stowage " + command + "\n" + result.err() + result.out());
             assertThat(result.status()).as(result.err()).isZero();
             return result.out();
