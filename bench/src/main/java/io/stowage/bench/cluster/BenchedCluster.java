@@ -1,12 +1,10 @@
 package io.stowage.bench.cluster;
 
 import io.stowage.bench.BenchException;
+import io.stowage.bench.Ports;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.engine.Limits;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class BenchedCluster implements AutoCloseable {
     static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5707L);
 
-    private static final int FIRST_PORT = 12_000;
-    private static final int LAST_PORT = 20_000;
     private static final int PORTS_OF_A_MEMBER = 10;
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -62,7 +58,7 @@ final class BenchedCluster implements AutoCloseable {
         this.times = times;
         reserved = replies == null ? "" : MemberSettings.hex(replies.reserved());
         freed = replies == null ? "" : MemberSettings.hex(replies.freed());
-        final int port = freePorts(PORTS_OF_A_MEMBER * options.members());
+        final int port = Ports.inARow(PORTS_OF_A_MEMBER * options.members());
         members = IntStream.range(0, options.members())
                 .mapToObj(member -> member + "=localhost:" + (port + PORTS_OF_A_MEMBER * member))
                 .collect(Collectors.joining(","));
@@ -183,29 +179,6 @@ final class BenchedCluster implements AutoCloseable {
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted while the members of " + kind + " were held", e);
-        }
-    }
-
-    /** From a place of this process on: members of a run beside this one take their ports only when they have come up. */
-    private static int freePorts(final int count) {
-        final int places = (LAST_PORT - FIRST_PORT) / count;
-        final int place = (int) (ProcessHandle.current().pid() % places);
-        for (int i = 0; i < places; i++) {
-            final int first = FIRST_PORT + (place + i) % places * count;
-            if (IntStream.range(first, first + count).allMatch(BenchedCluster::isFree)) {
-                return first;
-            }
-        }
-        throw new BenchException("no " + count + " UDP ports in a row are free between " + FIRST_PORT + " and "
-                + LAST_PORT + "; end what uses them");
-    }
-
-    private static boolean isFree(final int port) {
-        try (DatagramSocket socket =
-                new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-            return socket.isBound();
-        } catch (final IOException taken) {
-            return false;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.stowage.bench.daemons;
 
+import io.stowage.bench.Ports;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -12,7 +13,8 @@ final class OneServer implements FleetServer {
     OneServer(final Path directory, final Path secrets) {
         this.secrets = secrets;
         this.directory = directory;
-        process = start(0, 0);
+        final int port = Ports.inARow(2);
+        process = start(port, port + 1);
     }
 
     private ServerProcess start(final int port, final int datagramPort) {

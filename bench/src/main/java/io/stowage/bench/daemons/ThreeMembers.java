@@ -1,6 +1,7 @@
 package io.stowage.bench.daemons;
 
 import io.stowage.bench.BenchException;
+import io.stowage.bench.Ports;
 import io.stowage.server.cluster.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import org.agrona.CloseHelper;
 /** A cluster on this machine: after the death of its leader another member leads. */
 final class ThreeMembers implements FleetServer {
     private static final int MEMBERS = 3;
-    private static final int FIRST_PORT = 20_010;
     private static final int PORTS_APART = 10;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -28,8 +28,9 @@ final class ThreeMembers implements FleetServer {
 
     ThreeMembers(final Path root, final Path secrets) {
         this.root = root;
+        final int port = Ports.inARow(PORTS_APART * MEMBERS);
         members = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> member + "=localhost:" + (FIRST_PORT + PORTS_APART * member))
+                .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
                 .collect(Collectors.joining(","));
         try {
             Files.createDirectories(root);

@@ -1,0 +1,38 @@
+package io.stowage.bench;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.stream.IntStream;
+
+/** UDP ports on loopback for servers that are killed and started again. They lie below those that the system hands out, which a client might get meanwhile. */
+public final class Ports {
+    private static final int FIRST_PORT = 20_000;
+    private static final int LAST_PORT = 30_000;
+
+    private Ports() {}
+
+    /** From a place of this process on: members of a run beside this one take their ports only when they have come up. */
+    public static int inARow(final int count) {
+        final int places = (LAST_PORT - FIRST_PORT) / count;
+        final int place = (int) (ProcessHandle.current().pid() % places);
+        for (int i = 0; i < places; i++) {
+            final int first = FIRST_PORT + (place + i) % places * count;
+            if (IntStream.range(first, first + count).allMatch(Ports::isFree)) {
+                return first;
+            }
+        }
+        throw new BenchException("no " + count + " UDP ports in a row are free between " + FIRST_PORT + " and "
+                + LAST_PORT + "; end what uses them");
+    }
+
+    private static boolean isFree(final int port) {
+        try (DatagramSocket socket =
+                new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+            return socket.isBound();
+        } catch (final IOException taken) {
+            return false;
+        }
+    }
+}
