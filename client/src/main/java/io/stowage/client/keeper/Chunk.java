@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
 
 /**
  * A disk with its daemon, as the server told last.
@@ -11,8 +12,9 @@ import io.stowage.codecs.Health;
  * @param port       the same.
  * @param health     whether it keeps alive.
  * @param adminState whether it is to stay.
+ * @param isolation  why it gets nothing new though it is alive.
  */
-public record Chunk(int id, String ip, int port, Health health, AdminState adminState) {
+public record Chunk(int id, String ip, int port, Health health, AdminState adminState, Isolation isolation) {
     /** {@return whether its daemon keeps alive} */
     public boolean isAlive() {
         return health == Health.HEALTHY || health == Health.WARNING;

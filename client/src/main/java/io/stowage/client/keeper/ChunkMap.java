@@ -123,7 +123,7 @@ final class ChunkMap {
             if (known == null) {
                 isOutdated = true;
             } else {
-                put(new Chunk(id, known.ip(), known.port(), event.health(), event.adminState()));
+                put(new Chunk(id, known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
             }
         }
     }
@@ -138,7 +138,7 @@ final class ChunkMap {
             final int id = (int) row.chunk();
             final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
             listed.add(id);
-            put(new Chunk(id, ip, row.port(), row.health(), row.adminState()));
+            put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
             if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
                 changed.add(id);
             }

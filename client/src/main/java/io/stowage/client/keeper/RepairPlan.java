@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.Reposition;
+import io.stowage.codecs.Isolation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *  stale     is alive, and stays          renewed in its place
  *  any       is lost, or no longer known  rebuilt elsewhere
  *  stale     leaves, or fails to take it  rebuilt elsewhere
- *  stale     is silent                    waits for the chunk; rebuilt elsewhere if the extent may lose no other segment
+ *  stale     is silent or in maintenance  waits for the chunk; rebuilt elsewhere if the extent may lose no other segment
  *  current   leaves                       moved
  * </pre>
  *
@@ -82,7 +83,7 @@ record RepairPlan(
         if (chunk.isLeaving()) {
             return Action.REBUILD;
         }
-        if (chunk.isAlive()) {
+        if (chunk.isAlive() && chunk.isolation() != Isolation.MAINTENANCE) {
             return chunk.id() == avoided ? Action.REBUILD : Action.RENEW;
         }
         return redundancyLeft == 0 ? Action.REBUILD : null;

@@ -273,13 +273,18 @@ public record Diagnosis(List<Finding> findings) {
         final List<InBrief> nearlyFull = new ArrayList<>();
         final List<InBrief> exposed = new ArrayList<>();
         final boolean isMore = seen.status().lost() + seen.status().disconnected() > 0;
+        int away = 0;
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0) {
                 continue;
             }
             final Fill fill = Fill.of(row, seen.fleet());
             final double share = fill.share();
-            if (share >= NEARLY_FULL) {
+            if (share >= FULL && fill.isMostlyAway()) {
+                away++;
+                full.add(InBrief.of(
+                        row, "lacks room for new data, because too many of its chunks are away", fill.text()));
+            } else if (share >= NEARLY_FULL) {
                 (share >= FULL ? full : nearlyFull)
                         .add(InBrief.of(
                                 row,
@@ -297,6 +302,13 @@ public record Diagnosis(List<Finding> findings) {
         }
         addScraps(full, nearlyFull, seen);
         addPools(findings, HealthCode.POOL_FULL, full, "are full");
+        if (away > 0 && away == full.size()) {
+            // Who is told to free space in an outage deletes data for nothing.
+            findings.add(
+                    findings.removeLast()
+                            .withHint(
+                                    "the disks are not full: bring back the chunks that are silent, lost or in maintenance, which 'stowage chunk list' shows; data that stands only there cannot be read meanwhile"));
+        }
         addPools(findings, HealthCode.POOL_NEARLY_FULL, nearlyFull, "are nearly full");
         addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
     }

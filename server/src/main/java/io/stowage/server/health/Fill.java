@@ -89,6 +89,11 @@ public record Fill(
         return usableBytes == 0 ? Long.signum(lostBytes) : (double) usedBytes / usableBytes;
     }
 
+    /** Whether more room is lost or out of use than all data takes. */
+    public boolean isMostlyAway() {
+        return lostBytes + maintenanceBytes + outOfUseBytes > usedBytes;
+    }
+
     /** The rest of the raw capacity: the reserve of each chunk, and free room that has no partners on other nodes. */
     public long reserveBytes() {
         return Math.max(0, rawBytes - usableBytes - lostBytes - maintenanceBytes - outOfUseBytes - keptBytes);

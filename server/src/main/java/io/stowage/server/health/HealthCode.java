@@ -86,7 +86,7 @@ public enum HealthCode {
     /** Silent chunks of nodes in maintenance. */
     MAINTENANCE(
             "Chunks are silent while their node is in maintenance, and are not taken for lost before it ends.",
-            "'stowage node maintenance NODE off' ends it",
+            "wait for the node, or start its daemons; once they are heard again, 'stowage node maintenance NODE off'",
             Level.WARN),
     /** Maintenance that may have been forgotten. */
     NODE_MAINTENANCE(
@@ -162,7 +162,7 @@ public enum HealthCode {
     /** Segments that wait to be renewed. */
     SEGMENTS_STALE(
             "Segments have missed writes, or are gone from their disks. Their extent manager renews them in their place.",
-            "nothing, if their number falls; else bring their chunks back, or give them up with 'stowage chunk declare-lost'",
+            "nothing, if their number falls; else bring their chunks back and end their maintenance, or give them up with 'stowage chunk declare-lost'",
             Level.WARN),
     /** Segments that nobody knows. */
     SEGMENTS_UNKNOWN(

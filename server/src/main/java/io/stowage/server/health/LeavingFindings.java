@@ -60,7 +60,7 @@ final class LeavingFindings {
                             lost)
                     .withHint(reservationHint());
         } else {
-            finding = of(HealthCode.CHUNK_LOST, head + ": nothing is left to rebuild", lost)
+            finding = of(HealthCode.CHUNK_LOST, head + ": no segment is missing", lost)
                     .withHint(farewell(lost));
         }
         findings.add(finding);

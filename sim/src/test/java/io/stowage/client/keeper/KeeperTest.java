@@ -129,6 +129,24 @@ class KeeperTest {
     }
 
     @Test
+    void shouldLeaveTheSegmentsOfARebootingNodeWhereTheyAre() {
+        final List<Extent> extents = store.fill(20, REPLICAS);
+        store.server.require(store.server.maintenance(store.operator, 1, true));
+        store.pass(1_000);
+
+        store.disks.of(1).isUp = false;
+        extents.forEach(extent -> store.write(extent.id()));
+        store.pass(2 * LOST_AFTER_MS);
+        store.disks.of(1).isUp = true;
+        store.pass(10_000);
+        assertThat(store.keeper.status().stale()).isPositive();
+        store.server.require(store.server.maintenance(store.operator, 1, false));
+        store.awaitOrder();
+
+        assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+    }
+
+    @Test
     void shouldFillAnEmptiedDiskAgainAndRenewOneThatWasSetBack() {
         final List<Extent> extents = store.fill(30, REPLICAS);
         final Map<Name, Long> backup = Map.copyOf(store.disks.of(2).files);

@@ -66,7 +66,8 @@ final class HeadroomWords {
         add(ways, row.losableChunks(), "chunk");
         if (!ways.isEmpty()) {
             return "you can lose " + (isMore ? ways.getFirst().replaceFirst(" ", " more ") : ways.getFirst())
-                    + join(ways) + (ways.size() == 1 ? "" : ",") + " and all can be rebuilt";
+                    + join(ways) + (ways.size() == 1 ? "" : ",") + " and all can be rebuilt"
+                    + (row.losableChunks() > 1 ? ", each before the next is lost" : "");
         }
         if (row.chunks() == 0) {
             return "no chunk takes segments: nothing that is lost can be rebuilt";

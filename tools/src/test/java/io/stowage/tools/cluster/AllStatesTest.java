@@ -141,7 +141,7 @@ class AllStatesTest {
                     + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':0}");
             assertThat(site.recovery()).startsWith("missing   nothing\n");
             assertThat(site.health())
-                    .startsWith("WARN CHUNK_LOST: 1 chunk lost: nothing is left to rebuild")
+                    .startsWith("WARN CHUNK_LOST: 1 chunk lost: no segment is missing")
                     .contains("'stowage node remove n1'");
         }
     }
@@ -201,6 +201,24 @@ class AllStatesTest {
             site.report(2, 1, 2, 3, 4, 5, 6);
 
             assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have room for an extent");
+        }
+    }
+
+    @Test
+    void shouldNotAskToFreeSpaceWhereTheChunksAreOnlyAway() {
+        try (Site site = new Site(5, TIB)) {
+            site.run("{'command':'connectEm','em':21,'incarnation':1}");
+            site.run(
+                    "{'command':'reserveForAllocation','em':21,'version':1,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3}]}");
+            for (int node = 1; node <= 3; node++) {
+                site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node));
+            }
+
+            assertThat(site.diagnosis().findings())
+                    .filteredOn(finding -> finding.code() == HealthCode.POOL_FULL)
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.summary()).endsWith("too many of its chunks are away"))
+                    .satisfies(finding -> assertThat(finding.hint()).startsWith("the disks are not full: bring back"));
         }
     }
 

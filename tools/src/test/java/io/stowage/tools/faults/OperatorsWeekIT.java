@@ -77,7 +77,7 @@ class OperatorsWeekIT {
             Files.move(daemon.directory, scratch.resolve("dead disk"));
 
             finding("DISK_GONE", "");
-            follow(finding("CHUNK_LOST", "nothing is left to rebuild"), "chunk replace");
+            follow(finding("CHUNK_LOST", "no segment is missing"), "chunk replace");
 
             daemon.kill();
             store.restart(daemon);
@@ -108,7 +108,7 @@ class OperatorsWeekIT {
             assertThat(finding("SEGMENT_MISSING", "nobody rebuilds").get("hint").asString())
                     .startsWith("start extent manager 1");
             store.restartVolumeService();
-            follow(finding("CHUNK_LOST", "nothing is left to rebuild"), "node remove");
+            follow(finding("CHUNK_LOST", "no segment is missing"), "node remove");
         }
 
         void removeANode() {
