@@ -132,7 +132,7 @@ class OperatorsWeekIT {
 
         void fillUp() {
             assertThat(store.ask("PUT", "/large/1G/thick", HttpURLConnection.HTTP_CONFLICT))
-                    .contains("NO_SPACE");
+                    .contains("add space");
 
             assertThat(finding("POOL_FULL", "").get("hint").asString()).contains("free space");
             store.ask("DELETE", "/large");
