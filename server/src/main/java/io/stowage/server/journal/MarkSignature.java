@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Tells a directory from its copy. Behind the {@link MarkFile}, in 8 bytes, stands the change time (ctime) of an empty file, the stamp. The kernel alone sets that time, so
@@ -22,6 +23,8 @@ final class MarkSignature {
 
     /** A file is made a moment before its first mark is written. */
     private static final long MOMENT_MS = 2_000;
+
+    private static final long LONGEST_TICK_NS = TimeUnit.MILLISECONDS.toNanos(11);
 
     private MarkSignature() {}
 
@@ -54,6 +57,11 @@ final class MarkSignature {
         Files.createFile(stamp);
         JournalFiles.forceDirectory(directory);
         write(directory, changed(stamp).to(TimeUnit.NANOSECONDS));
+        // The kernel's time for files moves in ticks, and a copy that is made within this one would get the same.
+        final long endNs = System.nanoTime() + LONGEST_TICK_NS;
+        while (System.nanoTime() - endNs < 0) {
+            LockSupport.parkNanos(endNs - System.nanoTime());
+        }
     }
 
     /** It stays a copy until it is signed, whatever is written in between. */
