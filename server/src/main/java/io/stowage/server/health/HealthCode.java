@@ -15,7 +15,7 @@ public enum HealthCode {
     /** Members do not answer. */
     MEMBER_SILENT(
             "A member of the cluster does not answer. Error: no majority does, and the cluster stands still.",
-            "start what is down, and see that this machine reaches all members; 'stowage cluster status' shows them",
+            "start what is down, and see that this machine reaches all members; 'stowage cluster status' shows them. If most are gone for good, 'stowage cluster restore'",
             Level.WARN,
             Level.ERROR),
     /** No room for the log. */

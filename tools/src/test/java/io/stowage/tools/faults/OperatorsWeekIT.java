@@ -159,10 +159,10 @@ class OperatorsWeekIT {
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {
                 fleet.process(member).kill();
             }
-            System.out.println(
-                    Cli.run("health", "--dir", fleet.root().toString()).out());
-            assertThat(findings())
-                    .anyMatch(finding -> finding.get("level").asString().equals("ERROR"));
+            assertThat(finding("MEMBER_SILENT", "no majority is left")
+                            .get("hint")
+                            .asString())
+                    .contains("'stowage cluster restore'");
             Files.createDirectory(old);
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {
                 Files.move(fleet.directory(member), old.resolve("member-" + member));
