@@ -3,6 +3,7 @@ package io.stowage.tools.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.tools.Cli;
+import io.stowage.tools.ServerProcess;
 import io.stowage.tools.faults.BlockStore.Daemon;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -163,10 +164,7 @@ class OperatorsWeekIT {
                             .get("hint")
                             .asString())
                     .contains("'stowage cluster restore'");
-            Files.createDirectory(old);
-            for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-                Files.move(fleet.directory(member), old.resolve("member-" + member));
-            }
+            Files.move(fleet.root(), old);
             final List<String> restore = new ArrayList<>(List.of("cluster", "restore", "--from", backup.toString()));
             restore.addAll(List.of(
                     "--secrets",
@@ -174,7 +172,9 @@ class OperatorsWeekIT {
                     "--dir",
                     fleet.root().toString()));
             restore.addAll(List.of("--members", fleet.channel().substring("cluster:".length())));
-            assertThat(fleet.run(restore.toArray(String[]::new)).awaitExit()).isZero();
+            final ServerProcess restoring = fleet.run(restore.toArray(String[]::new));
+            assertThat(restoring.awaitExit()).as("%s", restoring.output()).isZero();
+            System.out.println(String.join("\n", restoring.output()));
             IoUtil.delete(old.toFile(), false);
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {
                 fleet.start(member);
