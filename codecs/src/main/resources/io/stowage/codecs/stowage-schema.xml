@@ -1098,7 +1098,7 @@
       <field name="waitingForSlot" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
       <field name="waitingForSpace" id="19" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
       <field name="slotsNeeded" id="20" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together"/>
-      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from level 3 of the rules on, that it is allowed or last told to run"/>
+      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from level 3 of the rules on, more than a lowered limit only where it told so"/>
       <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="The same of elevates"/>
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
       <field name="segmentsOnLost" id="26" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are LOST"/>

@@ -11,8 +11,8 @@ package io.stowage.client.blocking;
  * @param waitingForSlot  segments that wait until a chunk runs fewer repositions.
  * @param waitingForSpace segments for which there is no space, no domain or no source.
  * @param slotsNeeded     that the missing segments take in all.
- * @param sinks           that it is allowed, or still runs.
- * @param elevates        that it is allowed, or still runs.
+ * @param sinks           that it may be running.
+ * @param elevates        that it may be running.
  */
 public record RecoveryRow(
         int em,

@@ -14,12 +14,14 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.slots.ExtentManagerSilence;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
@@ -34,6 +36,7 @@ final class ExtentManagerQueries {
     private final QuotaTable quotas;
     private final ClusterTable cluster;
     private final ChunkTable chunks;
+    private final ConfigTable config;
     private final SpaceRowTable spaceRows;
     private final ReservationTable reservations;
     private final ExtentManagerSilence silence;
@@ -51,6 +54,7 @@ final class ExtentManagerQueries {
         quotas = tables.quotas;
         cluster = tables.cluster;
         chunks = tables.chunks;
+        config = tables.config;
         spaceRows = tables.spaceRows;
         reservations = tables.reservations;
         silence = new ExtentManagerSilence(tables);
@@ -130,12 +134,14 @@ final class ExtentManagerQueries {
         replies.send(query, reservationsReply.encodedLength());
     }
 
-    /** Commands of a kind that an extent manager is allowed, or told that it still runs; below level 3, the most that it may be running. */
+    /** The most commands of a kind that an extent manager may be running. From level 3 on, more than a lowered limit only where it told so. */
     private int quotasOf(final int em, final CommandKind kind) {
+        final long limit =
+                config.value(kind == CommandKind.SINK ? Setting.SINK_LIMIT_PER_CHUNK : Setting.ELEVATE_LIMIT);
         int sum = 0;
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = quotas.next(row)) {
             final int commands = cluster.level() >= RulesLevel.V0_3
-                    ? Math.max(quotas.allowance(row), quotas.runs(row))
+                    ? (int) Math.min(quotas.bound(row), Math.max(limit, quotas.runs(row)))
                     : quotas.bound(row);
             sum += quotas.kind(row) == kind.value() ? commands : 0;
         }
