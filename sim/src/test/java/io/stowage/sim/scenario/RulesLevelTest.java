@@ -46,7 +46,7 @@ class RulesLevelTest {
     @ParameterizedTest
     @CsvSource({
         "too-few-sources.jsonl, '\"expected\":4'",
-        "limit-zero.jsonl, '\"allowed\":0'",
+        "limit-zero.jsonl, '{\"allowed\":0}'",
         "renamed-node.jsonl, '\"result\":\"OK\"'",
         "removed-node.jsonl, CHUNK_REMOVED",
         "poor-node-needed.jsonl, '\"isolation\":\"NONE\"'"
