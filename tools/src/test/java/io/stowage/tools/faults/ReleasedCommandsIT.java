@@ -58,7 +58,14 @@ class ReleasedCommandsIT {
     private void useCluster(final Program commands, final Program server) throws IOException {
         try (MemberFleet members = new MemberFleet(server, Files.createDirectory(scratch.resolve("members")))) {
             members.awaitLeader();
-            final String secrets = members.directory(0).resolve("secrets").toString();
+            // Clients get no secrets of single members, which 0.1 does not know.
+            final Path ofClients = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
+            Files.write(
+                    ofClients,
+                    Files.readAllLines(ofClients).stream()
+                            .filter(line -> !line.startsWith("MEMBER-"))
+                            .toList());
+            final String secrets = ofClients.toString();
             final List<String> reach = List.of("--connect", members.channel(), "--secrets", secrets);
             new Commands(commands, server, reach, scratch).work();
         }
