@@ -20,6 +20,7 @@ import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HoldCapabilityEncoder;
 import io.stowage.codecs.IsolateEncoder;
+import io.stowage.codecs.LeaveOutOfBalanceEncoder;
 import io.stowage.codecs.LicenceQueryEncoder;
 import io.stowage.codecs.MaintenanceEncoder;
 import io.stowage.codecs.MemberAction;
@@ -374,6 +375,34 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long rebalanceWindow(final int startMinute, final int endMinute) {
         return send(begin(new RebalanceWindowEncoder()).startMinute(startMinute).endMinute(endMinute));
+    }
+
+    /**
+     * The same for some days of the week, and in another time zone.
+     *
+     * @param startMinute first minute of the day.
+     * @param endMinute minute after the last; equal to the start: 24 hours.
+     * @param days on which the window opens, a bit each from Monday as the lowest; 0: all.
+     * @param offsetMinutes by which the time of day is ahead of UTC.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long rebalanceWindow(final int startMinute, final int endMinute, final int days, final int offsetMinutes) {
+        return send(begin(new RebalanceWindowEncoder())
+                .startMinute(startMinute)
+                .endMinute(endMinute)
+                .days((short) days)
+                .offsetMinutes((short) offsetMinutes));
+    }
+
+    /**
+     * Has balance take nothing from a chunk and give nothing to it.
+     *
+     * @param chunk id.
+     * @param on false: it takes part again.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long leaveOutOfBalance(final int chunk, final boolean on) {
+        return send(begin(new LeaveOutOfBalanceEncoder()).chunk(chunk).on(bool(on)));
     }
 
     /**

@@ -102,6 +102,13 @@ public final class ResultText {
                 "the message is of schema " + found + ", not " + expected + "; check what is sent to this channel";
             case BAD_ENUM -> "an enumerated field has no value " + found + "; correct the sender";
             case TOO_MANY_ITEMS -> found + " entries are more than the limit of " + expected + "; split the command";
+            case MOVE_UPHILL ->
+                "every chunk that could take the segment is much fuller than its own; to empty a chunk, remove it";
+            case MOVE_LOWERS_SPREAD ->
+                "wherever the segment fits, its extent would be less spread than now; move another segment";
+            case SIBLINGS_IN_THE_WAY ->
+                "the chunks that should gain are too near to other segments of the extent; move another segment";
+            case NOTHING_TO_BALANCE -> "the chunk has given enough, or balance is paused; wait for the next plan";
             case EMPTY -> "nothing was asked for; add an item";
             case BAD_SIZE ->
                 "the size or count " + found + " is out of range; it must be above 0 and at most " + expected;

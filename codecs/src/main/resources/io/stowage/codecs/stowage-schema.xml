@@ -68,6 +68,26 @@
       <validValue name="ELEVATE" description="Moving up from CAPACITY to PERFORMANCE">2</validValue>
       <validValue name="TEMPORARY" description="Replacement for a replica that dropped out while data is written">3</validValue>
     </enum>
+    <enum name="BalanceState" encodingType="uint8" sinceVersion="3" description="Whether a tier of a pool is being balanced, or why not">
+      <validValue name="EVEN" description="No chunk is far enough off its target">0</validValue>
+      <validValue name="STARTING" description="It starts with the next plan">1</validValue>
+      <validValue name="RUNNING" description="Segments are being moved">2</validValue>
+      <validValue name="BLOCKED" description="It runs, and nothing has moved for minutes">3</validValue>
+      <validValue name="PAUSED" description="An operator has paused it">4</validValue>
+      <validValue name="OUTSIDE_WINDOW" description="It waits for its hours">5</validValue>
+      <validValue name="REPORTS_OWED" description="Extent managers owe reports, so nobody knows how full the chunks are">6</validValue>
+      <validValue name="NO_SLOTS" description="MOVE_SLOTS_PER_CHUNK or REPOSITION_LIMIT_PER_CHUNK is 0">7</validValue>
+      <validValue name="NO_MOVERS" description="No extent manager that holds data has a session and takes moves">8</validValue>
+      <validValue name="CHUNKS_UNUSABLE" description="The chunks that should give or gain are silent, isolated or report an error">9</validValue>
+      <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
+    </enum>
+    <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="What a plan wants of a chunk">
+      <validValue name="SHARES" description="It should be as full as the others">0</validValue>
+      <validValue name="BOUND" description="Its domain cannot be as full, or as empty, as the others without less spread">1</validValue>
+      <validValue name="LEFT_OUT" description="An operator has left it out of balance">2</validValue>
+      <validValue name="LEAVES" description="It is being removed">3</validValue>
+      <validValue name="LOST" description="What it held is rebuilt elsewhere">4</validValue>
+    </enum>
     <enum name="RepositionKind" encodingType="uint8" description="Why a segment is rebuilt on another chunk">
       <validValue name="RECOVER" description="The segment is missing">0</validValue>
       <validValue name="MIGRATE" description="Balance, evacuation, topology or locality repair">1</validValue>
@@ -115,11 +135,11 @@
       <validValue name="SUBHEALTH" description="Its network is poor">2</validValue>
     </enum>
     <enum name="MigrateStrategy" encodingType="uint8" description="What to migrate first, by the load of the cluster">
-      <validValue name="NOT_ALLOWED" description="Somebody still needs recover">0</validValue>
-      <validValue name="LOW" description="Locality and topology first, then balance">1</validValue>
-      <validValue name="MEDIUM" description="Locality and topology first, then balance">2</validValue>
-      <validValue name="HIGH" description="Balance first">3</validValue>
-      <validValue name="VERY_HIGH" description="Only balance">4</validValue>
+      <validValue name="NOT_ALLOWED" description="Nothing is steered: below level 3 of the rules, and before the first tick">0</validValue>
+      <validValue name="LOW" description="Below 60 % full: locality and topology first, then balance">1</validValue>
+      <validValue name="MEDIUM" description="From 60 %: locality and topology first, then balance">2</validValue>
+      <validValue name="HIGH" description="From 75 %: balance first">3</validValue>
+      <validValue name="VERY_HIGH" description="From 90 %: only balance">4</validValue>
     </enum>
     <enum name="DrainMode" encodingType="uint8" description="How hard to sink data out of the performance tier">
       <validValue name="OFF" description="Not at all">0</validValue>
@@ -243,6 +263,10 @@
       <validValue name="OVERSUBSCRIBED" sinceVersion="3" description="There is space, and the chunks have promised as much as OVERSUBSCRIPTION_PPM allows">78</validValue>
       <validValue name="CHUNKS_UNUSABLE" sinceVersion="3" description="It would fit with chunks that are LOST, isolated, in maintenance, being removed or report an error">79</validValue>
       <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool has too few chunks of the tier that are not excluded and stand far enough apart, whatever their space and state">80</validValue>
+      <validValue name="MOVE_UPHILL" sinceVersion="3" description="The segment stays: every chunk that could take it is fuller than its own by more than BALANCE_START_PPM, and none spreads the extent better. To empty a chunk, remove it">81</validValue>
+      <validValue name="MOVE_LOWERS_SPREAD" sinceVersion="3" description="The segment stays: wherever it fits, it would share a zone, rack, brick or node with more segments of its extent than now">82</validValue>
+      <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The chunks that should gain are too near to other segments of this extent; try another segment of the chunk">83</validValue>
+      <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="The chunk has given enough for this plan, no chunk should gain, or balance is paused; drop what is left of its quota">84</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -273,6 +297,11 @@
       <validValue name="REBUILD_HEADROOM_MAX_PPM" description="Share of a pool that new data leaves for a rebuild at most, parts per million; 0: a tenth where REBUILD_HEADROOM is a chunk, any share where it is more" sinceVersion="3">25</validValue>
       <validValue name="EM_SESSION_TIMEOUT_MS" description="Silence after which an extent manager must stop its copies, sinks and elevates, milliseconds" sinceVersion="3">26</validValue>
       <validValue name="COPY_DEADLINE_MS" description="The longest that a copy runs on once its extent manager is silent: so long after EM_SESSION_TIMEOUT_MS its slots come back, milliseconds" sinceVersion="3">27</validValue>
+      <validValue name="MOVE_SLOTS_PER_CHUNK" sinceVersion="3" description="A move begins only where fewer repositions than this are running; 0: nothing is moved">28</validValue>
+      <validValue name="BALANCE_PERIOD_MS" sinceVersion="3" description="Time between two plans of what should leave each chunk, milliseconds">29</validValue>
+      <validValue name="BALANCE_START_PPM" sinceVersion="3" description="Balance starts where a chunk is off its target by this share of its capacity, parts per million">30</validValue>
+      <validValue name="BALANCE_END_PPM" sinceVersion="3" description="Balance ends when no chunk is off its target by more than this share of the target, parts per million">31</validValue>
+      <validValue name="MODE_STAY_MS" sinceVersion="3" description="The least time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -517,6 +546,7 @@
     <field name="unknownChunk" id="26" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
     <field name="failingSegments" id="27" type="uint32" presence="optional" sinceVersion="3" description="Segments whose copies fail again and again"/>
     <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Last destination of most of these"/>
+    <field name="takesMoves" id="29" type="BooleanType" presence="optional" sinceVersion="3" description="It moves what the moves of the replies ask for. Not sent: it gets none"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -525,7 +555,7 @@
       <field name="kind" id="9" type="CommandKind" description="Kind"/>
       <field name="allowed" id="13" type="uint16" presence="optional" sinceVersion="2" description="Commands that it may run as far as it knows, less what it gives back for want of work"/>
     </group>
-    <group name="unusable" id="10" dimensionType="groupSizeEncoding" description="Migration quotas that it cannot use, for siblings are in the way">
+    <group name="unusable" id="10" dimensionType="groupSizeEncoding" description="Not read: the server sees each refusal itself">
       <field name="bytes" id="11" type="uint64" description="Bytes"/>
       <field name="source" id="12" type="uint32" description="Chunk id"/>
       <field name="destination" id="13" type="uint32" description="Chunk id"/>
@@ -589,6 +619,7 @@
       <field name="priority" id="14" type="Priority" description="Priority"/>
       <field name="preferZone" id="19" type="uint32" description="Zone that the extent prefers, as when it was allocated; 0: none"/>
       <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
+      <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="The move is one of those that a heartbeat's reply asked for: it is granted only towards a chunk that should gain"/>
       <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, silent ones too. A replica needs one that keeps alive, a shard k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
@@ -696,8 +727,10 @@
 
   <sbe:message name="RebalanceWindow" id="81" description="Hours of the day in which balance may run">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="startMinute" id="2" type="uint16" description="First minute of the day, UTC"/>
-    <field name="endMinute" id="3" type="uint16" description="Minute after the last; equal to the start: always"/>
+    <field name="startMinute" id="2" type="uint16" description="First minute of the day; UTC, unless an offset is sent"/>
+    <field name="endMinute" id="3" type="uint16" description="Minute after the last; equal to the start: 24 hours"/>
+    <field name="days" id="4" type="uint8" presence="optional" sinceVersion="3" description="Days on which the window opens, a bit each from Monday as the lowest; 0: all"/>
+    <field name="offsetMinutes" id="5" type="int16" presence="optional" sinceVersion="3" description="By how much the time of day is ahead of UTC"/>
   </sbe:message>
 
   <sbe:message name="DeclareLost" id="82" description="An operator says that a silent chunk is lost, though the guard against mass failure holds it">
@@ -733,6 +766,12 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="value" id="2" type="int64" description="New value, in the unit of the key"/>
     <field name="key" id="3" type="ConfigKey" description="Key"/>
+  </sbe:message>
+
+  <sbe:message name="LeaveOutOfBalance" id="87" sinceVersion="3" description="Balance takes nothing from a chunk and gives nothing to it; new data, rebuilds and drains still may">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="chunk" id="2" type="uint32" description="Chunk id"/>
+    <field name="on" id="3" type="BooleanType" description="Leave it out, or take it in again"/>
   </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but in no state and no journal. -->
@@ -825,7 +864,7 @@
 
   <sbe:message name="LeaseOwnerQuery" id="160" description="Best lease owners for given segments">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <group name="segments" id="2" dimensionType="groupSizeEncoding" description="Chunks of the segments of one extent">
+    <group name="segments" id="2" dimensionType="groupSizeEncoding" description="Chunks of the segments of one extent; for the owner of a sink, those of its PERFORMANCE replicas alone">
       <field name="chunk" id="3" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
@@ -852,6 +891,29 @@
 
   <sbe:message name="TroublesQuery" id="165" sinceVersion="3" description="What chunks and extent managers cannot settle by themselves">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+  </sbe:message>
+
+  <sbe:message name="RebalanceQuery" id="166" sinceVersion="3" description="How uneven each pool is, what balance would move, and why it runs or not">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+  </sbe:message>
+
+  <sbe:message name="TargetsQuery" id="167" sinceVersion="3" description="What each chunk of a pool holds and should hold">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="pool" id="4" type="uint32" description="Pool id"/>
+    <field name="tier" id="5" type="Tier" description="Tier"/>
+  </sbe:message>
+
+  <sbe:message name="DrainQuery" id="168" sinceVersion="3" description="Whether a set of chunks can be emptied, how far that is, and what is left afterwards. Chunks that are REMOVING leave in any case">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <group name="chunks" id="4" dimensionType="groupSizeEncoding" description="The set; none: the chunks that are REMOVING">
+      <field name="chunk" id="5" type="uint32" description="Chunk id"/>
+    </group>
   </sbe:message>
 
   <!-- Replies to commands -->
@@ -922,16 +984,19 @@
     <field name="repositions" id="19" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
     <field name="sessionTimeoutMs" id="20" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
     <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
+    <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, what is left of earlier moves is void; 0: none"/>
+    <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
       <field name="allowed" id="13" type="uint16" description="Commands that it may run"/>
       <field name="kind" id="14" type="CommandKind" description="Kind"/>
     </group>
-    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="Migration quotas of this period">
-      <field name="bytes" id="16" type="uint64" description="Bytes"/>
+    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="What should leave which chunk; each is told once, and adds to those of the same plan">
+      <field name="bytes" id="16" type="uint64" description="Nominal bytes"/>
       <field name="source" id="17" type="uint32" description="Chunk id"/>
-      <field name="destination" id="18" type="uint32" description="Chunk id"/>
+      <field name="destination" id="18" type="uint32" description="0: the server picks it for each segment"/>
+      <field name="tier" id="24" type="Tier" presence="optional" sinceVersion="3" description="Tier of the segments"/>
     </group>
   </sbe:message>
 
@@ -1108,6 +1173,11 @@
       <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
       <field name="chunkSegments" id="40" type="uint32" presence="optional" sinceVersion="3" description="Segments that it has reported on the chunk that was asked for"/>
       <field name="chunkReservedBytes" id="41" type="int64" presence="optional" sinceVersion="3" description="Reserved on that chunk and not yet reported, bytes"/>
+      <field name="takesMoves" id="42" type="BooleanType" presence="optional" sinceVersion="3" description="It takes part in balance"/>
+      <field name="refusedMs" id="43" type="int64" presence="optional" sinceVersion="3" description="How long ago a move off a REMOVING chunk was last refused, milliseconds; -1: never"/>
+      <field name="refusedChunk" id="44" type="uint32" presence="optional" sinceVersion="3" description="The chunk of that segment"/>
+      <field name="refusedResult" id="45" type="ResultCode" presence="optional" sinceVersion="3" description="The refusal"/>
+      <field name="refusedReason" id="46" type="Reason" presence="optional" sinceVersion="3" description="Its reason"/>
     </group>
   </sbe:message>
 
@@ -1290,6 +1360,88 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="RebalanceReply" id="266" sinceVersion="3" description="Reply to RebalanceQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <field name="plan" id="3" type="int64" description="Number of the newest plan"/>
+    <field name="performanceLoadPpm" id="4" type="uint32" description="How full the PERFORMANCE tier is, parts per million"/>
+    <field name="startMinute" id="5" type="uint16" description="First minute of the window"/>
+    <field name="endMinute" id="6" type="uint16" description="Minute after its last; equal to the start: 24 hours"/>
+    <field name="offsetMinutes" id="7" type="int16" description="By how much these are ahead of UTC"/>
+    <field name="days" id="8" type="uint8" description="Days on which it opens, a bit each from Monday as the lowest; 0: all"/>
+    <field name="paused" id="9" type="BooleanType" description="An operator has paused balance"/>
+    <field name="inWindow" id="10" type="BooleanType" description="The window is open now"/>
+    <field name="migrate" id="11" type="MigrateStrategy" description="What to migrate first"/>
+    <field name="drain" id="12" type="DrainMode" description="How hard to sink"/>
+    <field name="elevate" id="13" type="BooleanType" description="Elevating is allowed"/>
+    <group name="rows" id="14" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity">
+      <field name="toMoveBytes" id="15" type="uint64" description="What chunks that stay hold beyond their targets: the least that must move, bytes as stored"/>
+      <field name="underWayBytes" id="16" type="uint64" description="Moves that were granted and are not yet reported, bytes as stored"/>
+      <field name="movedBytes" id="17" type="uint64" description="Moved since the last start, bytes as stored"/>
+      <field name="busiestBytes" id="18" type="uint64" description="What the busiest chunk has yet to read and write, bytes"/>
+      <field name="runningMs" id="19" type="int64" description="For how long it has run, milliseconds; 0: it has not begun"/>
+      <field name="idleMs" id="20" type="int64" description="For how long nothing has moved, milliseconds"/>
+      <field name="soonestMs" id="21" type="int64" description="It ends no sooner than in so many milliseconds, if nothing else happens"/>
+      <field name="latestMs" id="22" type="int64" description="And no later; 0: nothing is left, or no copy has been timed yet"/>
+      <field name="pool" id="23" type="uint32" description="Pool id"/>
+      <field name="fullestPpm" id="24" type="uint32" description="Fill of the fullest chunk that takes part, parts per million"/>
+      <field name="emptiestPpm" id="25" type="uint32" description="The same of the emptiest"/>
+      <field name="fullestAfterPpm" id="26" type="uint32" description="Highest target, parts per million of its chunk"/>
+      <field name="emptiestAfterPpm" id="27" type="uint32" description="Lowest target"/>
+      <field name="offPpm" id="28" type="uint32" description="The most that a chunk is off its target, parts per million of its capacity"/>
+      <field name="boundChunks" id="29" type="uint32" description="Chunks in domains that spread keeps fuller or emptier than the others"/>
+      <field name="leftOutChunks" id="30" type="uint32" description="Chunks that an operator has left out"/>
+      <field name="tier" id="31" type="Tier" description="Tier"/>
+      <field name="state" id="32" type="BalanceState" description="Whether it runs, or why not"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="TargetsReply" id="267" sinceVersion="3" description="Reply to TargetsQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk that has the tier">
+      <field name="capacityBytes" id="4" type="uint64" description="Valid capacity"/>
+      <field name="loadBytes" id="5" type="uint64" description="What it holds once all moves under way are done; thin data as stored"/>
+      <field name="targetBytes" id="6" type="uint64" description="What it should hold"/>
+      <field name="chunk" id="7" type="uint32" description="Chunk id"/>
+      <field name="refusals" id="8" type="uint32" description="Moves off it that were refused for another reason than a slot, since balance or its removal began"/>
+      <field name="refusedReason" id="9" type="Reason" description="Reason of the last one"/>
+      <field name="refusedResult" id="10" type="ResultCode" description="Its result; OK: there was none"/>
+      <field name="role" id="11" type="BalanceRole" description="What the plan wants of it"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="DrainReply" id="268" sinceVersion="3" description="Reply to DrainQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier in which the set has capacity or data">
+      <field name="leftBytes" id="4" type="uint64" description="Nominal bytes that extent managers have reported on the set"/>
+      <field name="startBytes" id="5" type="uint64" description="The same when its removal began; of a chunk that is not REMOVING, what it has now"/>
+      <field name="storedBytes" id="6" type="uint64" description="What is left, with thin data as stored"/>
+      <field name="segments" id="7" type="uint64" description="Segments that are left"/>
+      <field name="missingBytes" id="8" type="uint64" description="Room that the chunks which stay lack, up to the limit of protecting data and one segment of an extent a node"/>
+      <field name="roomAfterBytes" id="9" type="uint64" description="Room for protecting data that they have afterwards"/>
+      <field name="busiestBytes" id="12" type="uint64" description="What the busiest chunk has yet to read and write, bytes"/>
+      <field name="runningMs" id="13" type="int64" description="For how long it has run, milliseconds; 0: it has not begun"/>
+      <field name="idleMs" id="14" type="int64" description="For how long nothing has moved, milliseconds"/>
+      <field name="soonestMs" id="15" type="int64" description="It ends no sooner than in so many milliseconds, if nothing else happens"/>
+      <field name="latestMs" id="16" type="int64" description="And no later; 0: nothing is left, or no copy has been timed yet"/>
+      <field name="pool" id="17" type="uint32" description="Pool id"/>
+      <field name="places" id="18" type="uint32" description="Nodes that take segments afterwards; chunks, with MIN_SPREAD = CHUNK"/>
+      <field name="racks" id="19" type="uint32" description="Racks that take segments afterwards"/>
+      <field name="zones" id="20" type="uint32" description="Zones that do"/>
+      <field name="losableChunks" id="21" type="uint32" description="Afterwards: chunks that may be lost one after the other, the largest first"/>
+      <field name="losableNodes" id="22" type="uint32" description="The same of nodes"/>
+      <field name="losableRacks" id="23" type="uint32" description="The same of racks"/>
+      <field name="losableZones" id="24" type="uint32" description="The same of zones"/>
+      <field name="fullestAfterPpm" id="25" type="uint32" description="Highest target of a chunk that stays, parts per million"/>
+      <field name="widest" id="26" type="uint8" description="Segments of the widest extent; 0: none is known"/>
+      <field name="tier" id="28" type="Tier" description="Tier"/>
+      <field name="feasible" id="29" type="BooleanType" description="Nothing is missing, and there are as many places as the widest extent has segments"/>
+      <field name="lessSpread" id="30" type="BooleanType" description="Extents will stand in fewer zones or racks than now"/>
+    </group>
+  </sbe:message>
+
   <!-- Events: pushed to sessions that they concern -->
 
   <sbe:message name="TopologyChanged" id="300" description="Pull the new map">
@@ -1316,6 +1468,8 @@
     <field name="migrate" id="2" type="MigrateStrategy" description="What to migrate"/>
     <field name="drain" id="3" type="DrainMode" description="How hard to drain"/>
     <field name="elevate" id="4" type="BooleanType" description="Elevating is allowed"/>
+    <field name="capacityLoadPpm" id="5" type="uint32" presence="optional" sinceVersion="3" description="How full the CAPACITY tier is, which decides migrate, parts per million"/>
+    <field name="performanceLoadPpm" id="6" type="uint32" presence="optional" sinceVersion="3" description="The same of PERFORMANCE, which decides drain and elevate"/>
   </sbe:message>
 
   <sbe:message name="ChunkStateChanged" id="304" description="State of a chunk changed">

@@ -5,6 +5,10 @@ import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
+import io.stowage.engine.balance.BalanceCommands;
+import io.stowage.engine.balance.BalancePlanner;
+import io.stowage.engine.balance.Modes;
+import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.chunk.ChunkCommands;
 import io.stowage.engine.chunk.ChunkPlaces;
@@ -97,6 +101,10 @@ final class CommandDispatcher {
     private final Slots slots;
     private final Quotas quotas;
     private final SlotExpiry slotExpiry;
+    private final MoveAccounting moves;
+    private final BalancePlanner planner;
+    private final BalanceCommands balanceCommands;
+    private final Modes modes;
     private final ChunkStates chunkStates;
     private final Placement placement;
     private final Speculation speculation;
@@ -110,7 +118,11 @@ final class CommandDispatcher {
         final Topology topology = new Topology(tables, candidates, replies);
         accounting = new SpaceAccounting(tables, candidates);
         reservations = new Reservations(tables, accounting);
-        final Settlement settlement = new Settlement(tables.chunkSpace, accounting);
+        moves = new MoveAccounting(tables, candidates);
+        planner = new BalancePlanner(tables, candidates);
+        balanceCommands = new BalanceCommands(tables, replies);
+        modes = new Modes(tables, replies);
+        final Settlement settlement = new Settlement(tables.chunkSpace, accounting, moves);
         readiness = new Readiness(tables, replies);
         widths = new ExtentWidths(tables);
         reports = new Reports(tables, reservations, settlement, readiness, widths);
@@ -138,6 +150,7 @@ final class CommandDispatcher {
                 reports,
                 slots,
                 quotas,
+                moves,
                 places,
                 replies);
         keepAlive = new KeepAliveCommand(tables, chunkStates, accounting, candidates, replies);
@@ -162,7 +175,7 @@ final class CommandDispatcher {
                 senders,
                 slots,
                 steps,
-                new RepositionItem(tables, nominalSize, slots, grant, placement, funnel),
+                new RepositionItem(tables, nominalSize, slots, moves, candidates, grant, placement, funnel),
                 replies);
         final Repeats repeats = new Repeats(tables);
         freeCommands = new FreeCommands(tables, senders, reservations, repeats, replies);
@@ -226,6 +239,8 @@ final class CommandDispatcher {
                 }
                 if (tables.cluster.level() >= RulesLevel.V0_3) {
                     slotExpiry.onTick(command);
+                    planner.onTick(command);
+                    modes.onTick(command);
                 }
             }
             case SessionClosedDecoder.TEMPLATE_ID -> {
@@ -249,6 +264,7 @@ final class CommandDispatcher {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
             candidates.invalidate();
             slotExpiry.begin(command);
+            moves.begin(command.timestampMs());
             quotas.enforceLimits(command);
             if (before < RulesLevel.V0_2) {
                 capabilities.forget();
@@ -338,6 +354,16 @@ final class CommandDispatcher {
             case FindPeersDecoder.TEMPLATE_ID -> peerCommands.find(command);
             case DiskGoneDecoder.TEMPLATE_ID -> diskGone.diskGone(command);
             case HoldCapabilityDecoder.TEMPLATE_ID -> capabilities.hold(command);
+            default -> onBalanceCommand(command, templateId);
+        }
+    }
+
+    /** Released versions know the first two, write them into their logs, and refuse them. */
+    private void onBalanceCommand(final CommandContext command, final int templateId) {
+        switch (tables.cluster.level() >= RulesLevel.V0_3 ? templateId : 0) {
+            case PauseRebalanceDecoder.TEMPLATE_ID -> balanceCommands.pause(command);
+            case RebalanceWindowDecoder.TEMPLATE_ID -> balanceCommands.window(command);
+            case LeaveOutOfBalanceDecoder.TEMPLATE_ID -> balanceCommands.leaveOut(command);
             default -> refuseTemplate(command, templateId);
         }
     }

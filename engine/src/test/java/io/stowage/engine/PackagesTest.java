@@ -32,9 +32,11 @@ class PackagesTest {
             Map.entry("MemberListTable", List.of("cluster")),
             Map.entry("DomainTable", List.of("topology")),
             Map.entry("NodeTable", List.of("topology", "chunk")),
-            Map.entry("PoolTable", List.of("topology", "chunk", "space", "former")),
+            Map.entry("PoolTable", List.of("topology", "chunk", "space", "former", "balance")),
             Map.entry("ChunkTable", List.of("chunk", "space", "cluster")),
-            Map.entry("ExtentManagerTable", List.of("extentmanager", "command", "chunk", "space", "cluster", "slots")),
+            Map.entry(
+                    "ExtentManagerTable",
+                    List.of("extentmanager", "command", "chunk", "space", "cluster", "slots", "balance")),
             Map.entry("ChunkSpaceTable", List.of("space")),
             Map.entry("ReservationTable", List.of("space")),
             Map.entry("ReservedSpaceTable", List.of("space")),
@@ -45,6 +47,8 @@ class PackagesTest {
             Map.entry("RepositionTable", List.of("slots")),
             Map.entry("SlotWaiterTable", List.of("slots")),
             Map.entry("ExtentWidthTable", List.of("space")),
+            Map.entry("SteeringTable", List.of("balance")),
+            Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),
             Map.entry("NodeHealthTable", List.of("chunk", "topology")),
             Map.entry("LinkedRowTable", List.of("space", "slots")));

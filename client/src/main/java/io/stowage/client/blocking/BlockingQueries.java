@@ -176,7 +176,7 @@ public sealed class BlockingQueries permits BlockingOperator {
                 : ems(row -> row.owesReport() == BooleanType.TRUE ? (int) row.em() : null);
     }
 
-    private <T> List<T> ems(final Function<EmsReplyDecoder.RowsDecoder, @Nullable T> reader) {
+    <T> List<T> ems(final Function<EmsReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {
             final var reply = ask(begin(new EmsQueryEncoder()).after(after), new EmsReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
@@ -505,6 +505,15 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * Balance and drains.
+     *
+     * @return the questions about them, over the same channel.
+     */
+    public MoveQueries moves() {
+        return new MoveQueries(this);
+    }
+
+    /**
      * Disks that are gone; registrations, reports and secrets that are refused; a server that lacks secrets.
      *
      * @return the newest 128 at most, and those of the host that answers; none from a server before version 0.3.
@@ -517,9 +526,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /** Rows of a listing, and the id behind which more follow; 0: none do. */
-    private record Page<R>(long next, Iterable<R> rows) {}
+    record Page<R>(long next, Iterable<R> rows) {}
 
-    private static <R, T> List<T> listing(final Function<R, @Nullable T> reader, final IntFunction<Page<R>> pageAfter) {
+    static <R, T> List<T> listing(final Function<R, @Nullable T> reader, final IntFunction<Page<R>> pageAfter) {
         final List<T> rows = new ArrayList<>();
         int after = 0;
         do {
@@ -549,11 +558,11 @@ public sealed class BlockingQueries permits BlockingOperator {
         return ask(begin(new StatusQueryEncoder()), new StatusReplyDecoder());
     }
 
-    private <E extends MessageEncoderFlyweight> E begin(final E query) {
+    <E extends MessageEncoderFlyweight> E begin(final E query) {
         return Blank.message(query, frame, queryHeader);
     }
 
-    private <D extends MessageDecoderFlyweight> D ask(final MessageEncoderFlyweight query, final D decoder) {
+    <D extends MessageDecoderFlyweight> D ask(final MessageEncoderFlyweight query, final D decoder) {
         return decode(send(query), decoder);
     }
 

@@ -32,6 +32,7 @@ public final class CandidateIndex {
     private final CandidateViews views;
     private final RoomIndex allRooms;
     private final FreeSlots slots;
+    private final EmptiestChunks emptiest;
     private boolean isStale = true;
     private long statesChanged;
 
@@ -48,11 +49,13 @@ public final class CandidateIndex {
         views = new CandidateViews(tables.memory, order, eligibility, chunks.capacity());
         allRooms = new RoomIndex(tables.memory, order, eligibility, chunks.capacity());
         slots = new FreeSlots(tables, eligibility);
+        emptiest = new EmptiestChunks(tables, order, eligibility, slots);
     }
 
     /** The topology or the configuration changed, or the tables were loaded: all is made anew before the next decision. */
     public void invalidate() {
         isStale = true;
+        emptiest.close();
     }
 
     /** {@return whether {@link #prepare} would make all of it anew, after a change that it cannot follow} */
@@ -107,6 +110,9 @@ public final class CandidateIndex {
             fill.addMoves(pool, tier, 1, Math.max(Math.abs(delta), Math.abs(nominalDelta)));
             if (follow(chunk, tier, position, delta, nominalDelta)) {
                 former.filled(pool, tier, delta);
+            }
+            if (delta < 0) {
+                emptiest.follow(chunk);
             }
         }
     }
@@ -192,6 +198,7 @@ public final class CandidateIndex {
             viewsChanged |= views.changed(chunk, tier, position);
         }
         slots.follow(chunk, position);
+        emptiest.follow(chunk);
         giveUpAfterMany(viewsChanged);
     }
 
@@ -199,6 +206,7 @@ public final class CandidateIndex {
     public void slotsChanged(final int chunk) {
         if (!isStale) {
             slots.follow(chunk, order.position(chunk));
+            emptiest.follow(chunk);
         }
     }
 
@@ -222,7 +230,7 @@ public final class CandidateIndex {
     private void giveUpAfterMany(final boolean viewsChanged) {
         statesChanged += viewsChanged ? 1 : 0;
         if (statesChanged > FEW_CHANGES + order.count() / 8) {
-            isStale = true;
+            invalidate();
         }
     }
 
@@ -244,6 +252,11 @@ public final class CandidateIndex {
     /** {@return the slots that are free, as of the last {@link #prepare} and what changed since} */
     public FreeSlots slots() {
         return slots;
+    }
+
+    /** {@return where moves go} */
+    public EmptiestChunks emptiest() {
+        return emptiest;
     }
 
     /** {@return what the pools have and hold, as of the last {@link #prepare} and what changed since} */
@@ -278,6 +291,7 @@ public final class CandidateIndex {
             headroom.verify();
             former.verify();
             slots.verify(order);
+            emptiest.verify();
             verifyFill();
         }
     }

@@ -34,6 +34,17 @@ public final class FreeSlots {
         return Math.max(0, (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK) - chunks.slots(chunk));
     }
 
+    /** The same for moves. Rebuilds count against their share too, so that moves keep away from where much is rebuilt. */
+    public int forMoves(final int chunk) {
+        return Math.max(0, moveShare(config) - chunks.slots(chunk));
+    }
+
+    /** Slots of each chunk that moves may hold. */
+    public static int moveShare(final ConfigTable config) {
+        return (int)
+                Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));
+    }
+
     /** {@return the free slots by position} */
     public MaxTree tree() {
         return free;

@@ -13,6 +13,7 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * What a pool could still lose and still take, counted from its chunks for whoever asks: for people, so it may cost a look at each chunk.
@@ -26,6 +27,8 @@ public final class HeadroomMeasure {
 
     /** What is assumed of a pool that has no extent yet. */
     private static final int USUAL_WIDTH = 3;
+
+    private static final IntPredicate NOBODY = chunk -> false;
 
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -46,6 +49,7 @@ public final class HeadroomMeasure {
     private final int[] takers = new int[LEVELS];
     private final int[] losable = new int[LEVELS];
     private final WorstDomain worst = new WorstDomain();
+    private IntPredicate isTakenAway = NOBODY;
     private int widest;
     private boolean isFormer;
     private long capacityBytes;
@@ -55,6 +59,7 @@ public final class HeadroomMeasure {
     private long newRoomBytes;
     private long newBytes;
     private long keptBytes;
+    private long missingBytes;
 
     /** The domain whose loss would be the worst. */
     private static final class WorstDomain {
@@ -105,16 +110,21 @@ public final class HeadroomMeasure {
 
     /** Measures a tier of a pool. */
     public void measure(final int pool, final int tier) {
+        measure(pool, tier, NOBODY);
+    }
+
+    /** The same as if some chunks, by their rows, had handed over all they hold and were gone. What new data may take is not exact then. */
+    public void measure(final int pool, final int tier, final IntPredicate takenAway) {
+        isTakenAway = takenAway;
         index.prepare();
         isFormer = cluster.level() < RulesLevel.V0_3;
-        widest = isFormer
-                ? pools.width(pool, tier)
-                : Long.SIZE - 1 - Long.numberOfLeadingZeros(widths.inUse(pool, tier) | 1L);
+        widest = isFormer ? pools.width(pool, tier) : widths.widest(pool, tier);
         sum(pool, tier);
         Arrays.fill(isLost, order.poolStart(pool), order.poolEnd(pool), false);
         for (int at = 0; at < LEVELS; at++) {
             measureLevel(pool, tier, at);
         }
+        missingBytes = Math.max(0, heldBytes - fitting(pool, tier));
         findWorst(pool, tier);
         final int width = placeableWidth(pool, tier);
         final long paired = width == 0 ? 0 : pairedBytes(pool, tier, width);
@@ -204,7 +214,7 @@ public final class HeadroomMeasure {
     }
 
     private boolean isGone(final int chunk) {
-        return chunks.health(chunk) >= Health.DISCONNECTED.value();
+        return chunks.health(chunk) >= Health.DISCONNECTED.value() || isTakenAway.test(chunk);
     }
 
     /** The most that may go, the largest first: found by halving. */
@@ -272,17 +282,24 @@ public final class HeadroomMeasure {
     private void findWorst(final int pool, final int tier) {
         worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
+        final long fitting = fitting(pool, tier);
+        int end;
+        for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
+            end = endOf(start, worst.level.ordinal() - 1);
+            worst.consider(
+                    start, held(start, end, tier), heldBytes - fitting + fittingOn(start, end, tier, nodesApart));
+        }
+    }
+
+    private long fitting(final int pool, final int tier) {
+        final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         long fitting = 0;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
             fitting += Math.min(size(start, end, tier), segmentsOfAll());
         }
-        for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
-            end = endOf(start, worst.level.ordinal() - 1);
-            worst.consider(
-                    start, held(start, end, tier), heldBytes - fitting + fittingOn(start, end, tier, nodesApart));
-        }
+        return fitting;
     }
 
     /** What no longer fits if a domain is lost. */
@@ -321,7 +338,7 @@ public final class HeadroomMeasure {
     }
 
     private boolean takes(final int chunk, final int tier) {
-        return index.isEligible(chunk) && chunks.offers(chunk, tier);
+        return index.isEligible(chunk) && chunks.offers(chunk, tier) && !isTakenAway.test(chunk);
     }
 
     /** {@return the domain that may be lost: as configured, and a chunk where that is nothing} */
@@ -347,6 +364,11 @@ public final class HeadroomMeasure {
     /** {@return room on other nodes that would have all of it rebuilt, about, bytes} */
     public long worstMissingBytes() {
         return worst.missingBytes;
+    }
+
+    /** {@return room that is missing for what the chunks held that are gone, about, bytes} */
+    public long missingBytes() {
+        return missingBytes;
     }
 
     /** {@return segments of the widest extent; 0: none is known} */

@@ -8,6 +8,7 @@ import io.stowage.codecs.MoveChunkDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
@@ -38,6 +39,7 @@ public final class ChunkCommands {
     private final Reports reports;
     private final Slots slots;
     private final Quotas quotas;
+    private final MoveAccounting moves;
     private final ChunkPlaces places;
     private final Replies replies;
     private final RemoveChunkDecoder removeChunk = new RemoveChunkDecoder();
@@ -61,6 +63,7 @@ public final class ChunkCommands {
             final Reports reports,
             final Slots slots,
             final Quotas quotas,
+            final MoveAccounting moves,
             final ChunkPlaces places,
             final Replies replies) {
         cluster = tables.cluster;
@@ -75,6 +78,7 @@ public final class ChunkCommands {
         this.reports = reports;
         this.slots = slots;
         this.quotas = quotas;
+        this.moves = moves;
         this.places = places;
         this.replies = replies;
     }
@@ -91,6 +95,7 @@ public final class ChunkCommands {
             return;
         }
         states.adminState(command, chunk, AdminState.REMOVING);
+        moves.removalChanged(chunk, command.timestampMs());
         replies.send(command, ResultCode.OK);
     }
 
@@ -100,6 +105,7 @@ public final class ChunkCommands {
         final int chunk = findRemoving(command, cancelRemoval.chunk());
         if (chunk != RowTable.NONE) {
             states.adminState(command, chunk, AdminState.IN_USE);
+            moves.removalChanged(chunk, command.timestampMs());
             replies.send(command, ResultCode.OK);
         }
     }
@@ -163,6 +169,7 @@ public final class ChunkCommands {
         cluster.addUsedRawBytes(-chunks.rawCapacityBytes(chunk));
         accounting.close(chunk);
         slots.chunkRemoved(chunk);
+        moves.chunkRemoved(chunk);
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
         chunks.remove(chunk);

@@ -3,7 +3,6 @@ package io.stowage.engine.explain;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Provision;
-import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForAllocationDecoder;
@@ -125,7 +124,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
                     item.tier().value(),
                     asked.reposition() == null ? item.provision().value() : Provision.THICK.value(),
                     item.priority().value());
-            protects = asked.reposition() == RepositionKind.RECOVER || item.purpose() == Purpose.TEMPORARY;
+            protects = request.protects();
             segmentBytes = request.bytes();
             pool = request.pool();
             funnel = survey.funnel(request.pool(), spaceClass, request.bytes(), protects);

@@ -3,14 +3,14 @@ package io.stowage.engine.extentmanager;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.ConnectEmReplyEncoder;
-import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.EmHeartbeatReplyEncoder;
-import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveEmDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.engine.balance.Modes;
+import io.stowage.engine.balance.MoveShares;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
@@ -26,6 +26,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -41,6 +42,8 @@ public final class ExtentManagerCommands {
     private final Slots slots;
     private final Quotas quotas;
     private final ExtentManagerSilence silence;
+    private final MoveShares shares;
+    private final Modes modes;
     private final Troubles troubles;
     private final Replies replies;
     private final ConnectEmDecoder connect = new ConnectEmDecoder();
@@ -61,6 +64,8 @@ public final class ExtentManagerCommands {
         config = tables.config;
         ems = tables.ems;
         silence = new ExtentManagerSilence(tables);
+        shares = new MoveShares(tables);
+        modes = new Modes(tables, replies);
         troubles = tables.troubles;
         this.senders = senders;
         this.readiness = readiness;
@@ -135,9 +140,7 @@ public final class ExtentManagerCommands {
         replies.send(command, connectReply.encodedLength());
     }
 
-    /**
-     * An extent manager is alive, and tells what it runs and waits for. Migration, draining and elevating stay off: this version does not steer them yet.
-     */
+    /** An extent manager is alive, and tells what it runs and waits for. It hears the modes, its quotas, and what it should move. */
     public void heartbeat(final CommandContext command) {
         final int em = senders.identify(command);
         if (em == RowTable.NONE) {
@@ -161,9 +164,11 @@ public final class ExtentManagerCommands {
                 .found(0)
                 .topologyVersion(cluster.topologyVersion())
                 .nodeMapVersion(cluster.nodeMapVersion())
-                .migrate(MigrateStrategy.NOT_ALLOWED)
-                .drain(DrainMode.OFF)
-                .elevate(BooleanType.FALSE)
+                .migrate(modes.migrate())
+                .drain(modes.drain())
+                .elevate(modes.elevate())
+                .plan(shares.plan())
+                .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
                 .sessionTimeoutMs(silence.sessionTimeoutMs())
@@ -173,7 +178,11 @@ public final class ExtentManagerCommands {
         } else {
             heartbeatReply.quotasCount(0);
         }
-        heartbeatReply.movesCount(0);
+        if (cluster.level() >= RulesLevel.V0_3) {
+            shares.answer(em, heartbeat.takesMoves() == BooleanType.TRUE, heartbeatReply);
+        } else {
+            heartbeatReply.movesCount(0);
+        }
         replies.send(command, heartbeatReply.encodedLength());
     }
 

@@ -188,6 +188,14 @@ public final class Placement {
         return chosen(position);
     }
 
+    /** Places the next segment on a chunk that {@link MoveChoice} has found, at a level of the spread. */
+    int place(final int chunk, final int level) {
+        final int position = order.position(chunk);
+        region.reset(request.pool(), position, position + 1);
+        trace.onStep(PlacementTrace.SCOPE_MOVE, groupOf(chunk), level, 1);
+        return chosen(position);
+    }
+
     private int chosen(final int position) {
         final int chosen = position == RowTable.NONE ? RowTable.NONE : order.chunk(position);
         choice.chosen(chosen);
@@ -206,7 +214,7 @@ public final class Placement {
                 && isBestSpread(chunk, scope);
     }
 
-    private boolean takes(final int chunk) {
+    boolean takes(final int chunk) {
         final int tier = SpaceClass.tier(request.spaceClass());
         return ChunkFilter.beforeSpace(chunks, chunk, request.pool(), tier) == ChunkFilter.NONE && isFeasible(chunk);
     }

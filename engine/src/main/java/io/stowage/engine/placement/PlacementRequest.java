@@ -161,7 +161,8 @@ public final class PlacementRequest {
         return segmentBytes;
     }
 
-    boolean protects() {
+    /** {@return whether the segments may use the room that is kept for what protects existing data} */
+    public boolean protects() {
         return protects;
     }
 

@@ -41,6 +41,9 @@ public interface PlacementTrace {
     /** One node, or chunk where nodes may be shared: it holds so much of the free room that every further extent needs it. */
     int SCOPE_CRITICAL = 4;
 
+    /** A move: the emptiest chunk that keeps the spread, or the one that it prefers. */
+    int SCOPE_MOVE = 5;
+
     /** Room for a whole extent, below the high-water mark. */
     int GROUP_BELOW_HIGH_WATER = 0;
 

@@ -181,6 +181,38 @@ final class Spread {
         return true;
     }
 
+    /** Takes out the domains in which a segment would meet more of the others than it does on a chunk. */
+    void keep(final Region allowed, final int chunk) {
+        for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
+            know(at);
+            final int met = met(chunk, at);
+            for (int i = 0; i < count; i++) {
+                if (shares[at][domainOf[at][i]] > met) {
+                    allowed.exclude(startOf(at, i), endOf(at, i));
+                }
+            }
+        }
+    }
+
+    /** Whether a segment meets more of the others on one chunk than on another, at any level. */
+    boolean meetsMore(final int chunk, final int other) {
+        for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
+            if (met(chunk, at) > met(other, at)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int met(final int chunk, final int at) {
+        final int domain = keyOf(at, chunks.node(chunk));
+        int met = 0;
+        for (int i = 0; i < count; i++) {
+            met += keyOf(at, chunks.node(placed[i])) == domain ? 1 : 0;
+        }
+        return met;
+    }
+
     /** Makes the region of the best step out of what the request allows. */
     void first(final Region allowed) {
         level = TopologyOrder.ZONE;

@@ -17,6 +17,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
+import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.ReservationTable;
@@ -105,10 +106,20 @@ final class ExtentManagerQueries {
                         .chunkSegments(chunk == RowTable.NONE ? 0 : segmentsOn(em, chunk))
                         .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk));
                 leaving.encode(rows, em);
+                encodeMoves(rows, em, query.timestampMs());
                 left--;
             }
         }
         replies.send(query, emsReply.encodedLength());
+    }
+
+    private void encodeMoves(final EmsReplyEncoder.RowsEncoder row, final int em, final long nowMs) {
+        final long chunk = ems.mover(em, Mover.REFUSED_CHUNK);
+        row.takesMoves(ems.mover(em, Mover.TAKES_MOVES) == 0 ? BooleanType.FALSE : BooleanType.TRUE)
+                .refusedMs(chunk == 0 ? -1 : nowMs - cluster.pausedMs() - ems.mover(em, Mover.REFUSED_AT))
+                .refusedChunk(chunk)
+                .refusedResult(ResultCode.get((short) ems.mover(em, Mover.REFUSED_RESULT)))
+                .refusedReason(Reason.get((short) ems.mover(em, Mover.REFUSED_REASON)));
     }
 
     void reservations(final CommandContext query) {

@@ -3,6 +3,7 @@ package io.stowage.engine.query;
 import io.stowage.codecs.*;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
 import io.stowage.codecs.TroublesQueryDecoder;
+import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.command.CommandContext;
@@ -10,6 +11,7 @@ import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import java.util.function.Consumer;
@@ -23,6 +25,8 @@ public final class QueryDispatcher {
     private final ChunkQueries chunkQueries;
     private final ExtentManagerQueries extentManagerQueries;
     private final HeadroomQueries headroomQueries;
+    private final BalanceQueries balanceQueries;
+    private final DrainQueries drainQueries;
     private final LeaseOwnerQueries leaseOwnerQueries;
     private final MemberListQueries memberListQueries;
     private final TroubleQueries troubleQueries;
@@ -34,7 +38,11 @@ public final class QueryDispatcher {
         topologyQueries = new TopologyQueries(tables, replies);
         chunkQueries = new ChunkQueries(tables, replies);
         extentManagerQueries = new ExtentManagerQueries(tables, replies);
-        headroomQueries = new HeadroomQueries(tables, replies, new HeadroomMeasure(tables, candidates));
+        final HeadroomMeasure headroom = new HeadroomMeasure(tables, candidates);
+        final BalanceTargets targets = new BalanceTargets(tables, candidates);
+        headroomQueries = new HeadroomQueries(tables, replies, headroom);
+        balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
+        drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
         troubleQueries = new TroubleQueries(tables, replies);
@@ -84,6 +92,16 @@ public final class QueryDispatcher {
             case LeaseOwnerQueryDecoder.TEMPLATE_ID -> leaseOwnerQueries.leaseOwners(query);
             case MemberListQueryDecoder.TEMPLATE_ID -> memberListQueries.memberList(query);
             case TroublesQueryDecoder.TEMPLATE_ID -> troubleQueries.troubles(query);
+            default -> answerAboutMoves(query, templateId);
+        }
+    }
+
+    private void answerAboutMoves(final CommandContext query, final int templateId) {
+        switch (cluster.level() >= RulesLevel.V0_3 ? templateId : 0) {
+            case RebalanceQueryDecoder.TEMPLATE_ID -> balanceQueries.rebalance(query);
+            case TargetsQueryDecoder.TEMPLATE_ID -> balanceQueries.targets(query);
+            case DrainQueryDecoder.TEMPLATE_ID -> drainQueries.drain(query);
+            case RemovalQueryDecoder.TEMPLATE_ID -> drainQueries.removal(query);
             default -> replies.send(query, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
         }
     }

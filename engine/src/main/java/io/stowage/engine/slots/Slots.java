@@ -8,10 +8,12 @@ import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.placement.MovePurpose;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.RepositionTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SlotWaiterTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -24,6 +26,9 @@ import io.stowage.engine.table.RowTable;
  */
 public final class Slots {
     private static final int MOST_REDUNDANCY = 0xFF;
+
+    /** From level 3 of the rules on, the urgencies below this are those of moves. */
+    private static final int LEAST_OF_REBUILDS = MovePurpose.values().length;
 
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -49,9 +54,34 @@ public final class Slots {
         return running.countOf(em);
     }
 
-    /** Whether a chunk has a slot to give: true if it has. */
-    public boolean isFree(final int chunk) {
-        return candidates.slots().of(chunk) > 0;
+    /** How urgent a rebuild is. Who may lose fewer segments goes first, then whose volume matters more. Below level 3 of the rules moves rank alike. */
+    public int urgency(final int redundancyLeft, final int volumePriority) {
+        final int urgency = (MOST_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority;
+        return cluster.level() >= RulesLevel.V0_3 ? Math.max(LEAST_OF_REBUILDS, urgency) : urgency;
+    }
+
+    /** How urgent a move is. */
+    public static int urgency(final MovePurpose purpose) {
+        return purpose.ordinal();
+    }
+
+    /**
+     * Whether a chunk has a slot to give. A move gets none while something more urgent waits there; but where nothing runs, nothing would ever end that wait, which is
+     * for another chunk then.
+     */
+    public boolean isFree(final int chunk, final int urgency) {
+        return free(chunk, urgency) > 0
+                && (!isMove(urgency) || chunks.slots(chunk) == 0 || waiters.firstUrgency(chunk) <= urgency);
+    }
+
+    private int free(final int chunk, final int urgency) {
+        return isMove(urgency)
+                ? candidates.slots().forMoves(chunk)
+                : candidates.slots().of(chunk);
+    }
+
+    private boolean isMove(final int urgency) {
+        return urgency < LEAST_OF_REBUILDS && cluster.level() >= RulesLevel.V0_3;
     }
 
     /** {@return whether another reposition can be counted} */
@@ -137,23 +167,19 @@ public final class Slots {
         }
     }
 
-    /**
-     * Has an extent manager wait for a slot of a chunk. Who may lose fewer segments goes first, then whose volume matters more.
-     *
-     * @param redundancyLeft segments that the extent may still lose.
-     */
-    public void await(final int chunk, final int em, final int redundancyLeft, final int volumePriority) {
-        waiters.add(chunk, em, (MOST_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority);
+    /** Has an extent manager wait for a slot of a chunk. */
+    public void await(final int chunk, final int em, final int urgency) {
+        waiters.add(chunk, em, urgency);
     }
 
     /** A slot of a chunk is free: as many are told as there are free ones, for those that were told before may have had no use for theirs. */
     private void tellFirst(final CommandContext command, final int chunk) {
-        final int free = candidates.slots().of(chunk);
-        for (int told = 0; told < free; told++) {
-            final int em = waiters.removeFirst(chunk);
-            if (em == RowTable.NONE) {
+        for (int told = 0; waiters.firstUrgency(chunk) != RowTable.NONE; told++) {
+            final int free = free(chunk, waiters.firstUrgency(chunk));
+            if (told >= free) {
                 return;
             }
+            final int em = waiters.removeFirst(chunk);
             slotsFreed
                     .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                     .position(command.position())

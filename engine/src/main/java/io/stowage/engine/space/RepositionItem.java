@@ -1,5 +1,6 @@
 package io.stowage.engine.space;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
@@ -8,7 +9,11 @@ import io.stowage.codecs.ReserveForRepositionReplyEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Limits;
+import io.stowage.engine.balance.MoveAccounting;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.placement.FunnelCount;
+import io.stowage.engine.placement.MoveChoice;
+import io.stowage.engine.placement.MovePurpose;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.slots.Slots;
@@ -24,6 +29,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One segment to rebuild or move at work: decoded, its destination placed, its sources ranked, encoded. One object for
@@ -50,6 +56,8 @@ public final class RepositionItem extends ReservationItem {
     private final DomainTable domains;
     private final ExtentManagerTable ems;
     private final Troubles troubles;
+    private final MoveAccounting moves;
+    private final MoveChoice moveChoice;
     private final int[] sources = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private int sourceCount;
@@ -67,8 +75,11 @@ public final class RepositionItem extends ReservationItem {
     private int destination;
     private long number;
     private boolean takesSlots;
-    private int redundancyLeft;
-    private int volumePriority;
+    /** Null for a rebuild, and below level 3 of the rules. */
+    private @Nullable MovePurpose purpose;
+
+    private int replace;
+    private int urgency;
     private int spaceClass;
     private long segmentBytes;
 
@@ -81,6 +92,8 @@ public final class RepositionItem extends ReservationItem {
             final Tables tables,
             final NominalSize nominalSize,
             final Slots slots,
+            final MoveAccounting moves,
+            final CandidateIndex candidates,
             final Grant grant,
             final Placement placement,
             final FunnelCount funnel) {
@@ -93,6 +106,8 @@ public final class RepositionItem extends ReservationItem {
         troubles = tables.troubles;
         this.nominalSize = nominalSize;
         this.slots = slots;
+        this.moves = moves;
+        moveChoice = new MoveChoice(tables, candidates, placement, this::isFree);
     }
 
     /** Starts a command: whether its sender tells when repositions end, and so can hold slots. */
@@ -113,15 +128,23 @@ public final class RepositionItem extends ReservationItem {
         final int replicas = item.replicas();
         final int data = item.ecData();
         final int parity = item.ecParity();
-        redundancyLeft = item.redundancyLeft();
-        volumePriority = item.volumePriority() == ReserveForRepositionDecoder.ItemsDecoder.volumePriorityNullValue()
-                ? 0
-                : item.volumePriority();
+        final int redundancyLeft = item.redundancyLeft();
+        final int volumePriority =
+                item.volumePriority() == ReserveForRepositionDecoder.ItemsDecoder.volumePriorityNullValue()
+                        ? 0
+                        : item.volumePriority();
         final boolean enumsFit = (item.tierRaw() | item.provisionRaw() | item.priorityRaw()) <= 1;
-        final int replace = chunks.findById(replaceId);
+        final boolean isMove = kind == RepositionKind.MIGRATE;
+        replace = chunks.findById(replaceId);
+        purpose = isMove && replace != RowTable.NONE && cluster.level() >= RulesLevel.V0_3
+                ? moves.purpose(replace, item.forBalance() == BooleanType.TRUE)
+                : null;
+        urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
+        // A segment must not find less room while its chunk lives than once that has died.
+        final boolean protects = !isMove || (purpose != null && chunks.isRemoving(replace));
         spaceClass = SpaceClass.of(item.tierRaw() & 1, item.provisionRaw() & 1, item.priorityRaw() & 1);
         segmentBytes = wantedBytes == 0 ? nominalSize.of(data) : wantedBytes;
-        request.reset(poolOf(replace), spaceClass, 1, segmentBytes, kind == RepositionKind.RECOVER, false);
+        request.reset(poolOf(replace), spaceClass, 1, segmentBytes, protects, false);
         request.limitAsThick();
         if (takesSlots) {
             request.takeSlot();
@@ -140,7 +163,6 @@ public final class RepositionItem extends ReservationItem {
         } else if (zoneId != 0 && zone == RowTable.NONE) {
             refuse(ResultCode.CONFLICT, Reason.UNKNOWN_ZONE);
         }
-        final boolean isMove = kind == RepositionKind.MIGRATE;
         mayBeThere = replace != RowTable.NONE && !isLost(replace) && (isMove || !isAlive(replace));
         if (replace != RowTable.NONE) {
             request.exclude(replace);
@@ -151,20 +173,20 @@ public final class RepositionItem extends ReservationItem {
             }
         }
         isShardThere = isMove && data > 0 && sourceCount > 0 && cluster.level() >= RulesLevel.V0_2;
-        decodeSources(item.sources(), replace);
+        decodeSources(item.sources());
         if (sourceCount > sourcesLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, sourcesLeft, sourceCount);
         }
         neededCount = isShardThere || data == 0 ? 1 : data;
         readCount = Math.min(neededCount, sourceCount);
-        decodeExcluded(item.exclude(), replace);
+        decodeExcluded(item.exclude());
         prefer(preferId);
         if (!isMove && cluster.level() >= RulesLevel.V0_3) {
             request.renew(redundancyLeft > 0);
         }
     }
 
-    private void decodeSources(final ReserveForRepositionDecoder.ItemsDecoder.SourcesDecoder each, final int replace) {
+    private void decodeSources(final ReserveForRepositionDecoder.ItemsDecoder.SourcesDecoder each) {
         final int count = each.count();
         boolean poolKnown = replace != RowTable.NONE;
         while (each.hasNext()) {
@@ -195,7 +217,7 @@ public final class RepositionItem extends ReservationItem {
     }
 
     /** The chunk that is replaced takes one of the places. */
-    private void decodeExcluded(final ReserveForRepositionDecoder.ItemsDecoder.ExcludeDecoder each, final int replace) {
+    private void decodeExcluded(final ReserveForRepositionDecoder.ItemsDecoder.ExcludeDecoder each) {
         final int taken = replace == RowTable.NONE ? 0 : 1;
         final int count = each.count();
         while (each.hasNext()) {
@@ -217,7 +239,9 @@ public final class RepositionItem extends ReservationItem {
             return;
         }
         grant.begin(request.pool(), spaceClass, segmentBytes);
-        if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
+        if (purpose == MovePurpose.BALANCE && !moves.isWanted(replace, SpaceClass.tier(spaceClass), timestampMs)) {
+            refuseMove(Reason.NOTHING_TO_BALANCE);
+        } else if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
             refuseForSources(em, timestampMs);
         } else if (sourceCount == 0) {
             refuse(ResultCode.NO_SOURCE, Reason.NONE);
@@ -228,6 +252,11 @@ public final class RepositionItem extends ReservationItem {
             awaitSources(em);
         } else {
             place(em, version, timestampMs);
+        }
+        if (purpose != null && isGranted()) {
+            moves.granted(replace, SpaceClass.tier(spaceClass), segmentBytes);
+        } else if (purpose == MovePurpose.BALANCE || (purpose != null && chunks.isRemoving(replace))) {
+            moves.refused(em, replace, result(), reason(), timestampMs);
         }
     }
 
@@ -247,28 +276,42 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
+    private void refuseMove(final Reason why) {
+        refuse(
+                switch (why) {
+                    case MOVE_UPHILL -> ResultCode.NO_SPACE;
+                    case NOTHING_TO_BALANCE -> ResultCode.CONFLICT;
+                    default -> ResultCode.NO_DOMAIN;
+                },
+                why);
+    }
+
+    private boolean isFree(final int chunk) {
+        return slots.isFree(chunk, urgency);
+    }
+
     private boolean hasFreeSources() {
         int free = 0;
         for (int i = 0; i < sourceCount; i++) {
-            free += slots.isFree(sources[i]) ? 1 : 0;
+            free += isFree(sources[i]) ? 1 : 0;
         }
         return free >= readCount;
     }
 
     private void awaitSources(final int em) {
         for (int i = 0; i < sourceCount; i++) {
-            if (!slots.isFree(sources[i])) {
-                slots.await(sources[i], em, redundancyLeft, volumePriority);
+            if (!isFree(sources[i])) {
+                slots.await(sources[i], em, urgency);
             }
         }
     }
 
     private void awaitDestination(final int em) {
         for (int i = 0; i < sourceCount; i++) {
-            slots.await(sources[i], em, redundancyLeft, volumePriority);
+            slots.await(sources[i], em, urgency);
         }
         for (int i = 0; i < placement.fullCount(); i++) {
-            slots.await(placement.full(i), em, redundancyLeft, volumePriority);
+            slots.await(placement.full(i), em, urgency);
         }
     }
 
@@ -285,7 +328,12 @@ public final class RepositionItem extends ReservationItem {
         destination = isFirst ? first : destination;
         if (destination == RowTable.NONE) {
             cluster.undraw(drawn);
-            if (placement.lacksSlot()) {
+            if (purpose != null && moveChoice.awaited() != RowTable.NONE) {
+                refuse(ResultCode.NO_SLOT, Reason.NONE);
+                slots.await(moveChoice.awaited(), em, urgency);
+            } else if (purpose != null && moveChoice.refusal() != Reason.NONE) {
+                refuseMove(moveChoice.refusal());
+            } else if (placement.lacksSlot()) {
                 refuse(ResultCode.NO_SLOT, Reason.NONE);
                 awaitDestination(em);
             } else {
@@ -306,7 +354,7 @@ public final class RepositionItem extends ReservationItem {
     private int choose() {
         placement.begin(request);
         placement.beginExtent();
-        return placement.next();
+        return purpose == null ? placement.next() : moveChoice.choose(request, replace, purpose);
     }
 
     private boolean isAnyReachable() {
@@ -368,7 +416,7 @@ public final class RepositionItem extends ReservationItem {
 
     private int rankOf(final int chunk) {
         final int running = takesSlots ? chunks.slots(chunk) : chunks.runningCommands(chunk);
-        return (takesSlots && !slots.isFree(chunk) ? TAKEN : 0)
+        return (takesSlots && !isFree(chunk) ? TAKEN : 0)
                 + (isReachable(chunk) ? 0 : UNREACHABLE)
                 + (chunks.isolation(chunk) != 0 ? ISOLATED : 0)
                 + Math.min(running, ISOLATED / RUNNING - 1) * RUNNING

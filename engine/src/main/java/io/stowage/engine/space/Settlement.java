@@ -1,5 +1,6 @@
 package io.stowage.engine.space;
 
+import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Term;
@@ -28,8 +29,10 @@ public final class Settlement {
 
     private final ChunkSpaceTable space;
     private final SpaceAccounting accounting;
+    private final MoveAccounting moves;
 
-    public Settlement(final ChunkSpaceTable space, final SpaceAccounting accounting) {
+    public Settlement(final ChunkSpaceTable space, final SpaceAccounting accounting, final MoveAccounting moves) {
+        this.moves = moves;
         this.space = space;
         this.accounting = accounting;
     }
@@ -53,6 +56,9 @@ public final class Settlement {
         } else {
             accounting.add(chunk, tier, priority, Term.THICK, growth);
             accounting.add(chunk, tier, priority, Term.THICK_RX, rxGrowth);
+        }
+        if (growth < 0) {
+            moves.left(chunk, tier, -growth);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.engine.table.LongIndex;
 import io.stowage.engine.table.RowTable;
@@ -286,6 +287,10 @@ public final class ChunkTable extends RowTable {
     /** Whether a chunk speaks, or may be about to: it has just registered. */
     public boolean isPresent(final int row) {
         return health(row) < Health.DISCONNECTED.value();
+    }
+
+    public boolean isRemoving(final int row) {
+        return adminState(row) == AdminState.REMOVING.value();
     }
 
     public boolean isHealthy(final int row) {

@@ -17,6 +17,7 @@ import io.stowage.engine.table.TableMemory;
  *  from level 2 of the rules on: 456 first reposition + 1                       460 first quota + 1
  *  464 segments that it misses: at risk | one left | more left | waiting for a slot | for space | unrecoverable (level 3)       488 slots needed
  *  from level 3 on: 496 last seen, ms without Stowage's pauses                  504 number of its newest reposition that expired
+ *  512 its {@link Mover} fields, 8 bytes each
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -46,7 +47,8 @@ public final class ExtentManagerTable extends RowTable {
     private static final int SLOTS_NEEDED = MISSING + 3 * Long.BYTES;
     private static final int ALIVE_AT = SLOTS_NEEDED + Long.BYTES;
     private static final int EXPIRED_REPOSITION = ALIVE_AT + Long.BYTES;
-    private static final int[] ROW_LENGTHS = {FIRST_REPOSITION, ALIVE_AT, EXPIRED_REPOSITION + Long.BYTES};
+    private static final int MOVER = EXPIRED_REPOSITION + Long.BYTES;
+    private static final int[] ROW_LENGTHS = {FIRST_REPOSITION, ALIVE_AT, MOVER + Mover.values().length * Long.BYTES};
 
     private final LongIndex byId;
 
@@ -180,6 +182,29 @@ public final class ExtentManagerTable extends RowTable {
 
     public void expiredReposition(final int row, final long number) {
         buffer.putLong(offset(row) + EXPIRED_REPOSITION, number);
+    }
+
+    /** An extent manager's part in moves. */
+    public enum Mover {
+        TAKES_MOVES,
+        /** The plan of which it is getting its share, or has got it. */
+        PLAN,
+        /** Its space row with which the next heartbeat goes on, + 1. */
+        NEXT_ROW,
+        /** When a move off a REMOVING chunk was last refused, by the clock without pauses, milliseconds. */
+        REFUSED_AT,
+        /** Id of that chunk; 0: there was no refusal. */
+        REFUSED_CHUNK,
+        REFUSED_RESULT,
+        REFUSED_REASON
+    }
+
+    public long mover(final int row, final Mover field) {
+        return buffer.getLong(offset(row) + MOVER + field.ordinal() * Long.BYTES);
+    }
+
+    public void mover(final int row, final Mover field, final long value) {
+        buffer.putLong(offset(row) + MOVER + field.ordinal() * Long.BYTES, value);
     }
 
     /** What its software can do: bits. */

@@ -41,6 +41,11 @@ public final class ExtentWidthTable extends RowTable {
         inUse = new long[pools * SpaceClass.TIERS];
     }
 
+    /** Segments of the widest extent in use; 0: none is known. */
+    public int widest(final int pool, final int tier) {
+        return Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse(pool, tier) | 1L);
+    }
+
     /** Widths of all extents in a tier of a pool: a bit for each; 0: none is known. */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];

@@ -11,6 +11,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * <pre>
  *  0 id   4 chunks   8 name (64)   72 segments of the widest extent, a tier   74 of the narrowest; 0: as the widest
+ *  from level 3 of the rules on: 80 the {@link Run} of each tier, 8 bytes a field
  * </pre>
  */
 public final class PoolTable extends RowTable {
@@ -19,7 +20,22 @@ public final class PoolTable extends RowTable {
     private static final int NAME = CHUNKS + Integer.BYTES;
     private static final int WIDTH = NAME + Names.LENGTH;
     private static final int NARROWEST = Short.BYTES;
-    private static final int STRIDE = WIDTH + SpaceClass.TIERS * Integer.BYTES;
+    private static final int RUNS = WIDTH + SpaceClass.TIERS * Integer.BYTES;
+    private static final int RUN_STRIDE = Run.values().length * Long.BYTES;
+    private static final int[] ROW_LENGTHS = {RUNS, RUNS, RUNS + SpaceClass.TIERS * RUN_STRIDE};
+
+    /** How the balance of a tier goes. */
+    public enum Run {
+        IS_RUNNING,
+        /** When it started, by the clock of balance, milliseconds. */
+        SINCE,
+        /** When something last moved, by the same clock. */
+        MOVED_AT,
+        /** Since it started, as stored. */
+        MOVED_BYTES,
+        /** When unconfirmed moves last aged, by the clock without pauses. */
+        AGED_AT
+    }
 
     private final LongIndex byId;
 
@@ -29,7 +45,7 @@ public final class PoolTable extends RowTable {
      * @param capacity pools at most.
      */
     public PoolTable(final TableMemory memory, final int capacity) {
-        super(memory, "pools", STRIDE, capacity);
+        super(memory, "pools", ROW_LENGTHS, capacity);
         byId = new LongIndex(memory, capacity);
     }
 
@@ -138,6 +154,14 @@ public final class PoolTable extends RowTable {
     public void narrowest(final int row, final int tier, final int width) {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST, (short)
                 (width == width(row, tier) ? 0 : width));
+    }
+
+    public long run(final int row, final int tier, final Run field) {
+        return buffer.getLong(offset(row) + RUNS + tier * RUN_STRIDE + field.ordinal() * Long.BYTES);
+    }
+
+    public void run(final int row, final int tier, final Run field, final long value) {
+        buffer.putLong(offset(row) + RUNS + tier * RUN_STRIDE + field.ordinal() * Long.BYTES, value);
     }
 
     /** Writes a pool's name. */

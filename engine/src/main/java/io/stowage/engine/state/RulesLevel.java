@@ -1,6 +1,7 @@
 package io.stowage.engine.state;
 
 import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.LeaveOutOfBalanceDecoder;
 
 /**
  * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
@@ -27,6 +28,7 @@ public final class RulesLevel {
      * A chunk whose disk is gone is LOST at once, and one that was never heard from falls silent. Capabilities that 0.1 only wrote down shut nobody out.
      * A shard is not rebuilt from fewer than k others. A silent extent manager's slots come back, and a lowered limit of commands holds at once. No node is isolated that
      * cannot be spared. A rebuilt segment goes to the chunk that it prefers, whatever its load. One silent node is no mass failure.
+     * Pools are balanced, and modes follow the load. A move comes after every rebuild, goes to the emptiest chunk, and never lowers the spread unless its chunk leaves.
      */
     public static final int V0_3 = 3;
 
@@ -66,6 +68,8 @@ public final class RulesLevel {
      * all have to leave it out alike.
      */
     public static int ofCommand(final int templateId) {
-        return templateId == DiskGoneDecoder.TEMPLATE_ID ? V0_3 : V0_1;
+        return templateId == DiskGoneDecoder.TEMPLATE_ID || templateId == LeaveOutOfBalanceDecoder.TEMPLATE_ID
+                ? V0_3
+                : V0_1;
     }
 }

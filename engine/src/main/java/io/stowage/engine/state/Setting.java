@@ -57,7 +57,17 @@ public enum Setting {
     /** Silence after which an extent manager must stop what holds slots, milliseconds. */
     EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, RulesLevel.V0_3),
     /** The longest that a copy runs on after that, milliseconds. */
-    COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, RulesLevel.V0_3);
+    COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, RulesLevel.V0_3),
+    /** A move begins only where fewer repositions than this are running. */
+    MOVE_SLOTS_PER_CHUNK(ConfigKey.MOVE_SLOTS_PER_CHUNK, 8, 0, 65_535, RulesLevel.V0_3),
+    /** Time between two plans, milliseconds. */
+    BALANCE_PERIOD_MS(ConfigKey.BALANCE_PERIOD_MS, 60_000, 100, 3_600_000, RulesLevel.V0_3),
+    /** Share of its capacity by which a chunk is off its target when balance starts, parts per million. */
+    BALANCE_START_PPM(ConfigKey.BALANCE_START_PPM, 50_000, 0, 1_000_000, RulesLevel.V0_3),
+    /** Share of its target by which a chunk is off at most when balance ends, parts per million. */
+    BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, RulesLevel.V0_3),
+    /** The least time before a mode is relaxed again, milliseconds. */
+    MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3);
 
     private static final Setting[] BY_CODE = byCode();
 

@@ -65,6 +65,11 @@ public final class SlotWaiterTable extends RowTable {
         return NONE;
     }
 
+    /** {@return how urgently the first waits for a chunk, or {@link #NONE} where nobody does} */
+    public int firstUrgency(final int chunk) {
+        return em(chunk, 0) == NONE ? NONE : urgency(chunk, 0);
+    }
+
     /** {@return row of the extent manager that waits for a chunk most urgently, and waits no longer; or {@link #NONE}} */
     public int removeFirst(final int chunk) {
         if (chunk >= highWater()) {

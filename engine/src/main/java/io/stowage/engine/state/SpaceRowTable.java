@@ -1,6 +1,7 @@
 package io.stowage.engine.state;
 
 import io.stowage.engine.HoldingVisitor;
+import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.table.TableMemory;
 
 /**
@@ -64,6 +65,9 @@ public final class SpaceRowTable extends LinkedRowTable {
     }
 
     public void remove(final ExtentManagerTable ems, final int row) {
+        if (ems.mover(em(row), Mover.NEXT_ROW) == row + 1) {
+            ems.mover(em(row), Mover.NEXT_ROW, next(row) + 1L);
+        }
         if (unlink(row)) {
             ems.firstSpaceRow(em(row), next(row));
         }
@@ -73,6 +77,10 @@ public final class SpaceRowTable extends LinkedRowTable {
 
     /** Fills the gaps between the rows. */
     public void pack(final ExtentManagerTable ems) {
+        for (int em = 0; em < ems.highWater(); em++) {
+            // Its row may move; the next plan makes up for what it is not told.
+            ems.mover(em, Mover.NEXT_ROW, 0);
+        }
         pack(row -> {
             if (relink(row)) {
                 ems.firstSpaceRow(em(row), row);

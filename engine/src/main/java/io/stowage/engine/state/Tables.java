@@ -43,11 +43,14 @@ public final class Tables implements AutoCloseable {
     public final SlotWaiterTable slotWaiters;
     public final QuotaTable quotas;
     public final ExtentWidthTable extentWidths;
+    public final SteeringTable steering;
+    public final PlanTable plan;
     public final NodeHealthTable nodeHealth;
     public final ProbeRings rings;
     public final OpenReportTable openReports;
     public final StagedRowTable stagedRows;
     public final SpaceLimits limits;
+    public final ChunkLoads loads;
     public final List<RowTable> facts;
     public final List<RowTable> all;
 
@@ -71,11 +74,14 @@ public final class Tables implements AutoCloseable {
                 memory,
                 limit.extentManagers() * Math.min(limit.pools(), POOLS_PER_EXTENT_MANAGER) * SpaceClass.TIERS,
                 limit.pools());
+        steering = new SteeringTable(memory);
+        plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
         rings = new ProbeRings(cluster, nodes);
         openReports = new OpenReportTable(memory, limit.extentManagers());
         stagedRows = new StagedRowTable(memory, limit.stagedRows());
         limits = new SpaceLimits(memory, config, chunkSpace);
+        loads = new ChunkLoads(chunkSpace, plan);
         facts = Stream.of(
                         List.of(cluster, config, members, domains, nodes, pools, chunks, chunkSpace),
                         chunkSpace.parts(),
@@ -88,7 +94,9 @@ public final class Tables implements AutoCloseable {
                                 slotWaiters,
                                 nodeHealth,
                                 quotas,
-                                extentWidths))
+                                extentWidths,
+                                steering,
+                                plan))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
@@ -127,6 +135,7 @@ public final class Tables implements AutoCloseable {
         other.facts.forEach(RowTable::trim);
         other.takenChanges.trimTo(other.ems.highWater());
         other.slotWaiters.trimTo(other.chunks.highWater());
+        other.plan.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
         final String tooLow = Stream.of(
                         tooLow("nodes", nodes, other.nodes),

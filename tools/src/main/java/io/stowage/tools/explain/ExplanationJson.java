@@ -191,6 +191,7 @@ final class ExplanationJson {
             case PlacementTrace.SCOPE_OTHER_ZONES -> "OTHER_ZONES";
             case PlacementTrace.SCOPE_PREFERRED_CHUNK -> "PREFERRED_CHUNK";
             case PlacementTrace.SCOPE_CRITICAL -> "CRITICAL_NODE";
+            case PlacementTrace.SCOPE_MOVE -> "MOVE";
             default -> "POOL";
         };
     }

@@ -27,6 +27,11 @@ final class PickWords {
             parts.add(load(explanation, asked, segment, step));
             return String.join("; ", parts);
         }
+        if (step.scope() == PlacementTrace.SCOPE_MOVE) {
+            return segment.isPreferred()
+                    ? "the preferred chunk, which spreads the extent no less"
+                    : level(segment, step, false) + "; there the emptiest that can take the move, with no less spread";
+        }
         if (asked.zone() != 0) {
             parts.add(
                     switch (step.scope()) {

@@ -1,0 +1,172 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceState;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.PlanTable.OfTier;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SteeringTable;
+import io.stowage.engine.state.SteeringTable.Field;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.function.IntPredicate;
+
+/**
+ * The real run: makes a plan each period, one tier of one pool a tick. Each plan starts from what is known, not from the one before, so a failed move, a dead extent manager
+ * or new data need no case of their own. Targets are written also while nothing is balanced: a drain fills the chunks that are below them.
+ */
+public final class BalancePlanner {
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final SteeringTable steering;
+    private final PlanTable plan;
+    private final PoolTable pools;
+    private final ChunkLoads loads;
+    private final CandidateIndex index;
+    private final BalanceTargets targets;
+    private final Imbalance imbalance;
+    private final BalanceRules rules;
+    private final IntPredicate isRemoving;
+
+    public BalancePlanner(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        config = tables.config;
+        steering = tables.steering;
+        plan = tables.plan;
+        pools = tables.pools;
+        loads = tables.loads;
+        this.index = index;
+        targets = new BalanceTargets(tables, index);
+        imbalance = new Imbalance(tables, index);
+        rules = new BalanceRules(tables);
+        isRemoving = tables.chunks::isRemoving;
+    }
+
+    /** A tick, from level 3 of the rules on. */
+    public void onTick(final CommandContext command) {
+        final long nowMs = command.timestampMs();
+        final long activeMs = nowMs - cluster.pausedMs();
+        final boolean isOpen = rules.isOpen(nowMs);
+        if (isOpen && steering.is(Field.WAS_OPEN)) {
+            steering.set(Field.OPEN_MS, steering.get(Field.OPEN_MS) + activeMs - steering.get(Field.TICK_AT));
+        }
+        if (isOpen != steering.is(Field.WAS_OPEN)) {
+            steering.set(Field.IS_DUE, true);
+        }
+        steering.set(Field.WAS_OPEN, isOpen);
+        steering.set(Field.TICK_AT, activeMs);
+        if (steering.is(Field.CURSOR) || begins(activeMs)) {
+            planNext(nowMs, activeMs);
+        }
+    }
+
+    private boolean begins(final long activeMs) {
+        if (!steering.is(Field.IS_DUE)
+                && activeMs - steering.get(Field.PLANNED_AT) < config.value(Setting.BALANCE_PERIOD_MS)) {
+            return false;
+        }
+        steering.set(Field.IS_DUE, false);
+        steering.set(Field.HAS_MOVES, false);
+        steering.set(Field.PLANNED_AT, activeMs);
+        return true;
+    }
+
+    private void planNext(final long nowMs, final long activeMs) {
+        index.prepare();
+        final int slice = sliceFrom((int) steering.get(Field.CURSOR));
+        if (slice != RowTable.NONE) {
+            plan(slice / SpaceClass.TIERS, slice % SpaceClass.TIERS, nowMs, activeMs);
+        }
+        final int next = slice == RowTable.NONE ? RowTable.NONE : sliceFrom(slice + 1);
+        steering.set(Field.CURSOR, Math.max(0, next));
+        if (next == RowTable.NONE) {
+            steering.set(Field.PLAN, steering.get(Field.PLAN) + 1);
+        }
+    }
+
+    /** The next tier of a pool that has capacity, or has lost it during a run. */
+    private int sliceFrom(final int first) {
+        for (int slice = first; slice < pools.highWater() * SpaceClass.TIERS; slice++) {
+            final int pool = slice / SpaceClass.TIERS;
+            final int tier = slice % SpaceClass.TIERS;
+            if (pools.isUsed(pool)
+                    && (index.fill().capacity(pool, tier) > 0 || pools.run(pool, tier, Run.IS_RUNNING) != 0)) {
+                return slice;
+            }
+        }
+        return RowTable.NONE;
+    }
+
+    private void plan(final int pool, final int tier, final long nowMs, final long activeMs) {
+        if (activeMs - pools.run(pool, tier, Run.AGED_AT) >= rules.confirmationMs()) {
+            pools.run(pool, tier, Run.AGED_AT, activeMs);
+            forgetUnconfirmed(pool, tier);
+        }
+        targets.find(pool, tier, isRemoving);
+        imbalance.of(targets);
+        final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
+        if (state == BalanceState.EVEN) {
+            pools.run(pool, tier, Run.IS_RUNNING, 0);
+        } else if (state == BalanceState.STARTING) {
+            start(pool, tier);
+        }
+        final boolean moves = !imbalance.isEven()
+                && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
+        final double moversShare = moves ? rules.moversShare(nowMs) : 0;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            write(position, tier, moversShare);
+        }
+        steering.set(Field.HAS_MOVES, moves || steering.is(Field.HAS_MOVES));
+        index.emptiest().close();
+    }
+
+    /** Nobody tells of a move that has failed. */
+    private void forgetUnconfirmed(final int pool, final int tier) {
+        final TopologyOrder order = index.order();
+        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
+            final int chunk = order.chunk(position);
+            plan.set(chunk, tier, OfTier.LEAVING_AGED, plan.get(chunk, tier, OfTier.LEAVING));
+            plan.set(chunk, tier, OfTier.LEAVING, 0);
+        }
+    }
+
+    private void start(final int pool, final int tier) {
+        pools.run(pool, tier, Run.IS_RUNNING, 1);
+        pools.run(pool, tier, Run.SINCE, steering.get(Field.OPEN_MS));
+        pools.run(pool, tier, Run.MOVED_AT, steering.get(Field.OPEN_MS));
+        pools.run(pool, tier, Run.MOVED_BYTES, 0);
+        for (int position = targets.start(); position < targets.end(); position++) {
+            if (targets.takesPart(position)) {
+                plan.set(targets.chunk(position), OfChunk.REFUSALS, 0);
+            }
+        }
+    }
+
+    private void write(final int position, final int tier, final double moversShare) {
+        final int chunk = targets.chunk(position);
+        final long sparsePpm = loads.sparsePpm(chunk, tier);
+        final long holdings = (long) (loads.reported(chunk, tier) * moversShare);
+        final long over = targets.takesPart(position) && index.isEligible(chunk)
+                ? targets.load(position) - targets.target(position)
+                : 0;
+        final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
+        final long out = Math.clamp((long) nominal, 0, holdings);
+        plan.set(chunk, tier, OfTier.TARGET, targets.takesPart(position) ? targets.target(position) : 0);
+        plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
+        plan.set(chunk, tier, OfTier.THIN_SPARSE_PPM, targets.thinSparsePpm());
+        plan.set(chunk, tier, OfTier.OUT, out);
+        plan.set(chunk, tier, OfTier.OUT_LEFT, out);
+        plan.set(chunk, tier, OfTier.HOLDINGS, holdings);
+        plan.set(chunk, tier, OfTier.WALKED, 0);
+        plan.set(chunk, tier, OfTier.GIVEN, 0);
+    }
+}

@@ -1,0 +1,290 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Term;
+import java.util.function.IntPredicate;
+
+/**
+ * The planner: what each chunk of a pool's tier should hold. It reads the tables and changes nothing, so the real run, the preview and every what-if get the same answer.
+ *
+ * <p>All chunks that stay should be equally full, like water in vessels. But an extent of w segments over d domains has between floor(w / d) and ceil(w / d) in each, so a
+ * domain holds between so many w-ths of all data, or what it holds now. One that is stopped by that has a level of its own:
+ *
+ * <pre>
+ *  racks of 10, 10, 10, 30;  3 replicas;  36 stored      all equal: 60 %, the large rack 18
+ *  it holds one replica of each extent at most: 12       the large rack 40 %, the others 80 %
+ * </pre>
+ *
+ * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. The widest extent in use sets the bounds; they are the
+ * narrowest, so the targets can be reached. Allocates nothing.
+ */
+public final class BalanceTargets {
+    /** Halvings that find a level: to a byte in a few GiB. */
+    private static final int HALVINGS = 32;
+
+    private static final int CHUNKS = TopologyOrder.NODE - 1;
+    private static final int LEVELS = TopologyOrder.ZONE + 1;
+
+    private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
+    private final ConfigTable config;
+    private final PlanTable plan;
+    private final ExtentWidthTable widths;
+    private final ChunkLoads chunkLoads;
+    private final CandidateIndex index;
+    private final TopologyOrder order;
+
+    // By position.
+    private final long[] loads;
+    private final long[] targets;
+    private final BalanceRole[] roles;
+
+    // Sums over the positions of the pool before each.
+    private final long[] sharingCapacity;
+    private final long[] leftOutLoad;
+    private final long[] stayingLoad;
+
+    // By level of the topology: what a domain holds at least and at most, and whether that can stop any.
+    private final double[] least = new double[LEVELS];
+    private final double[] most = new double[LEVELS];
+    private final boolean[] binds = new boolean[LEVELS];
+
+    private int tier;
+    private int start;
+    private int end;
+    private long thinSparsePpm;
+    private long total;
+    private double highestLevel;
+
+    public BalanceTargets(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        config = tables.config;
+        plan = tables.plan;
+        widths = tables.extentWidths;
+        chunkLoads = tables.loads;
+        this.index = index;
+        order = index.order();
+        loads = new long[chunks.capacity()];
+        targets = new long[chunks.capacity()];
+        roles = new BalanceRole[chunks.capacity()];
+        sharingCapacity = new long[chunks.capacity() + 1];
+        leftOutLoad = new long[chunks.capacity() + 1];
+        stayingLoad = new long[chunks.capacity() + 1];
+    }
+
+    /** Finds the targets of a tier of a pool, without the chunks, by their rows, that leave. */
+    public void find(final int pool, final int tierCode, final IntPredicate leaves) {
+        index.prepare();
+        tier = tierCode;
+        start = order.poolStart(pool);
+        end = order.poolEnd(pool);
+        weighThin();
+        collect(leaves);
+        final long capacity = sum(sharingCapacity, start, end);
+        if (capacity > 0) {
+            final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
+            final double highWater = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
+            // Above the high-water mark placement gives up spread, and so must a drain.
+            highestLevel = Math.max(mean, highWater);
+            bound(widths.widest(pool, tier));
+            assign(TopologyOrder.ZONE, start, end, levelFor(TopologyOrder.ZONE, start, end, total, mean), false);
+        }
+    }
+
+    private void weighThin() {
+        long used = 0;
+        long nominal = 0;
+        for (int position = start; position < end; position++) {
+            used += space.term(chunk(position), tier, Term.THIN_USED);
+            nominal += space.term(chunk(position), tier, Term.THIN_NOMINAL);
+        }
+        thinSparsePpm = ChunkLoads.sparsePpm(used, nominal);
+    }
+
+    private void collect(final IntPredicate leaves) {
+        total = sharingCapacity[start] = leftOutLoad[start] = stayingLoad[start] = 0;
+        for (int position = start; position < end; position++) {
+            final int chunk = chunk(position);
+            final BalanceRole role = roleOf(chunk, leaves);
+            final boolean isLeftOut = role == BalanceRole.LEFT_OUT;
+            final boolean isSharing = role == BalanceRole.SHARES;
+            final long load = loadOf(chunk, role);
+            roles[position] = role;
+            loads[position] = load;
+            targets[position] = isLeftOut || isSharing ? load : 0;
+            total += load;
+            sharingCapacity[position + 1] = sharingCapacity[position] + (isSharing ? capacity(position) : 0);
+            leftOutLoad[position + 1] = leftOutLoad[position] + (isLeftOut ? load : 0);
+            stayingLoad[position + 1] = stayingLoad[position] + targets[position];
+        }
+    }
+
+    private BalanceRole roleOf(final int chunk, final IntPredicate leaves) {
+        if (chunks.health(chunk) == Health.LOST.value()) {
+            return BalanceRole.LOST;
+        }
+        if (leaves.test(chunk)) {
+            return BalanceRole.LEAVES;
+        }
+        return plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0
+                ? BalanceRole.LEFT_OUT
+                : BalanceRole.SHARES;
+    }
+
+    /** A lost chunk measures nothing any more: what is still to be rebuilt of it is what the reports say. */
+    private long loadOf(final int chunk, final BalanceRole role) {
+        return role == BalanceRole.LOST
+                ? space.term(chunk, tier, Term.THICK)
+                        + ChunkLoads.stored(space.term(chunk, tier, Term.THIN_NOMINAL), thinSparsePpm)
+                : chunkLoads.of(chunk, tier, chunkLoads.sparsePpm(chunk, tier), thinSparsePpm);
+    }
+
+    private void bound(final int width) {
+        for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
+            int domains = 0;
+            double largest = 0;
+            for (int from = start; from < end; from = order.end(from, at)) {
+                final double full = unbound(from, order.end(from, at), highestLevel);
+                domains += full > 0 ? 1 : 0;
+                largest = Math.max(largest, full);
+            }
+            binds[at] = width > 1 && domains > 1;
+            if (binds[at]) {
+                least[at] = (double) total / width * Math.floorDiv(width, domains);
+                most[at] = (double) total / width * Math.ceilDiv(width, domains);
+                binds[at] = least[at] > 0 || largest > most[at];
+            }
+        }
+    }
+
+    /** What an interval holds at a level of fill, within the bounds of its domains of a level of the topology and below. */
+    private double heldAt(final int at, final int from, final int to, final double level) {
+        if (at == CHUNKS) {
+            return unbound(from, to, level);
+        }
+        if (!binds[at]) {
+            return heldAt(at - 1, from, to, level);
+        }
+        double held = 0;
+        for (int first = from; first < to; first = order.end(first, at)) {
+            final int last = order.end(first, at);
+            held += bounded(at, first, last, heldAt(at - 1, first, last, level));
+        }
+        return held;
+    }
+
+    private double unbound(final int from, final int to, final double level) {
+        return level * sum(sharingCapacity, from, to) + sum(leftOutLoad, from, to);
+    }
+
+    private double bounded(final int at, final int from, final int to, final double amount) {
+        final double now = (double) sum(stayingLoad, from, to);
+        return Math.clamp(amount, Math.min(least[at], now), Math.max(most[at], now));
+    }
+
+    /** The level of fill at which an interval holds an amount. Mostly no bound is in the way, and the guess is right. */
+    private double levelFor(final int at, final int from, final int to, final double amount, final double guess) {
+        if (Math.abs(heldAt(at, from, to, guess) - amount) <= amount / (1L << HALVINGS)) {
+            return guess;
+        }
+        double low = 0;
+        double high = highestLevel;
+        for (int i = 0; i < HALVINGS; i++) {
+            final double middle = (low + high) / 2;
+            if (heldAt(at, from, to, middle) < amount) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return high;
+    }
+
+    private void assign(final int at, final int from, final int to, final double level, final boolean isBound) {
+        if (at == CHUNKS) {
+            for (int position = from; position < to; position++) {
+                if (roles[position] == BalanceRole.SHARES) {
+                    targets[position] = Math.round(level * capacity(position));
+                    roles[position] = isBound ? BalanceRole.BOUND : BalanceRole.SHARES;
+                }
+            }
+        } else if (!binds[at]) {
+            assign(at - 1, from, to, level, isBound);
+        } else {
+            for (int first = from; first < to; first = order.end(first, at)) {
+                assignDomain(at, first, order.end(first, at), level, isBound);
+            }
+        }
+    }
+
+    private void assignDomain(final int at, final int from, final int to, final double level, final boolean isBound) {
+        final double free = heldAt(at - 1, from, to, level);
+        final double amount = bounded(at, from, to, free);
+        final double own = levelFor(at - 1, from, to, amount, level);
+        assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));
+    }
+
+    private static long sum(final long[] before, final int from, final int to) {
+        return before[to] - before[from];
+    }
+
+    /** First position of the pool. */
+    public int start() {
+        return start;
+    }
+
+    /** Position behind its last. */
+    public int end() {
+        return end;
+    }
+
+    /** Code of the tier. */
+    public int tier() {
+        return tier;
+    }
+
+    /** Row of the chunk at a position. */
+    public int chunk(final int position) {
+        return order.chunk(position);
+    }
+
+    public long capacity(final int position) {
+        return space.capacity(chunk(position), tier);
+    }
+
+    /** As {@link ChunkLoads} has it, by the weights of this moment, bytes. */
+    public long load(final int position) {
+        return loads[position];
+    }
+
+    public long target(final int position) {
+        return targets[position];
+    }
+
+    public BalanceRole role(final int position) {
+        return roles[position];
+    }
+
+    /** Whether a chunk gives and gains by balance. */
+    public boolean takesPart(final int position) {
+        return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
+    }
+
+    /** The share of the pool's thin bytes that is not stored, parts per million. */
+    long thinSparsePpm() {
+        return thinSparsePpm;
+    }
+}

@@ -1,0 +1,176 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.FreeSlots;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
+
+/** How far the chunks of a tier of a pool are from their {@link BalanceTargets}, summed up. Sizes are bytes as stored. */
+public final class Imbalance {
+    /** Segments are whole, and none goes to where it would end fuller than it came from: nearer than this no chunk can be brought. */
+    private static final int GRAIN_EXTENTS = 2;
+
+    private final ChunkTable chunks;
+    private final ConfigTable config;
+    private final PlanTable plan;
+    private final ChunkLoads loads;
+    private final CandidateIndex index;
+
+    private long surplus;
+    private long usableSurplus;
+    private long usableLack;
+    private long toGo;
+    private long underWay;
+    private long largestLack;
+    private long held;
+    private long segments;
+    private int takingPart;
+    private int bound;
+    private int leftOut;
+    private long fullestPpm;
+    private long emptiestPpm;
+    private long fullestAfterPpm;
+    private long emptiestAfterPpm;
+    private long offPpm;
+    private boolean isUneven;
+    private boolean isEven;
+
+    public Imbalance(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        config = tables.config;
+        plan = tables.plan;
+        loads = tables.loads;
+        this.index = index;
+    }
+
+    /** Sums up the targets that were found last. */
+    public void of(final BalanceTargets targets) {
+        surplus = usableSurplus = usableLack = toGo = underWay = largestLack = held = segments = 0;
+        fullestPpm = fullestAfterPpm = offPpm = 0;
+        emptiestPpm = emptiestAfterPpm = Integer.MAX_VALUE;
+        takingPart = bound = leftOut = 0;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            add(targets, position);
+        }
+        emptiestPpm = Math.min(emptiestPpm, fullestPpm);
+        emptiestAfterPpm = Math.min(emptiestAfterPpm, fullestAfterPpm);
+        isUneven = false;
+        isEven = true;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            if (targets.takesPart(position)) {
+                judge(targets, position);
+            }
+        }
+    }
+
+    private void add(final BalanceTargets targets, final int position) {
+        final int chunk = targets.chunk(position);
+        final long load = targets.load(position);
+        final long capacity = targets.capacity(position);
+        held += load;
+        segments += chunks.segments(chunk, targets.tier());
+        if (!targets.takesPart(position)) {
+            toGo += load - targets.target(position);
+            leftOut += targets.role(position) == BalanceRole.LEFT_OUT && capacity > 0 ? 1 : 0;
+            return;
+        }
+        final long over = load - targets.target(position);
+        takingPart++;
+        bound += targets.role(position) == BalanceRole.BOUND ? 1 : 0;
+        surplus += Math.max(0, over);
+        largestLack = Math.max(largestLack, -over);
+        underWay += ChunkLoads.stored(plan.leaving(chunk, targets.tier()), loads.sparsePpm(chunk, targets.tier()));
+        if (index.isEligible(chunk)) {
+            usableSurplus += Math.max(0, over);
+            usableLack += Math.max(0, -over);
+        }
+        fullestPpm = Math.max(fullestPpm, ChunkLoads.ppm(load, capacity));
+        emptiestPpm = Math.min(emptiestPpm, ChunkLoads.ppm(load, capacity));
+        fullestAfterPpm = Math.max(fullestAfterPpm, ChunkLoads.ppm(targets.target(position), capacity));
+        emptiestAfterPpm = Math.min(emptiestAfterPpm, ChunkLoads.ppm(targets.target(position), capacity));
+    }
+
+    /** What a chunk lacks counts only as far as others have too much: the rest comes with a drain or a rebuild. */
+    private void judge(final BalanceTargets targets, final int position) {
+        final long over = targets.load(position) - targets.target(position);
+        final long off = over > 0 ? over : Math.min(-over, surplus);
+        final long capacity = targets.capacity(position);
+        offPpm = Math.max(offPpm, ChunkLoads.ppm(off, capacity));
+        if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
+                && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
+            isEven = false;
+            isUneven |= off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
+        }
+    }
+
+    /** Whether a chunk is so far off that balance starts. */
+    boolean isUneven() {
+        return isUneven;
+    }
+
+    /** Whether all are so near that balance ends. */
+    boolean isEven() {
+        return isEven;
+    }
+
+    /** Whether a segment could move now, by the states of the chunks. */
+    boolean canMove() {
+        return Math.min(usableSurplus, usableLack) >= config.value(Setting.EXTENT_BYTES);
+    }
+
+    /** What the chunks that stay hold beyond their targets: the least that balance must move. */
+    public long surplus() {
+        return surplus;
+    }
+
+    /** What is on its way off them. */
+    public long underWay() {
+        return underWay;
+    }
+
+    /** What the busiest chunk has to read and write, for drains and rebuilds too. Any sibling can be read, so reads spread over all. */
+    public long busiest() {
+        return Math.max(largestLack, 2 * (surplus + toGo) / Math.max(1, takingPart));
+    }
+
+    /** Copies that this chunk makes one after the other, with all its slots for moves in use; 0 where it has none. */
+    public long rounds() {
+        final int share = FreeSlots.moveShare(config);
+        final long segmentBytes = segments == 0 ? config.value(Setting.EXTENT_BYTES) : Math.max(1, held / segments);
+        return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiest(), segmentBytes), share);
+    }
+
+    public int boundChunks() {
+        return bound;
+    }
+
+    public int leftOutChunks() {
+        return leftOut;
+    }
+
+    public long fullestPpm() {
+        return fullestPpm;
+    }
+
+    public long emptiestPpm() {
+        return emptiestPpm;
+    }
+
+    public long fullestAfterPpm() {
+        return fullestAfterPpm;
+    }
+
+    public long emptiestAfterPpm() {
+        return emptiestAfterPpm;
+    }
+
+    /** The most that a chunk is off, as a share of its capacity. */
+    public long offPpm() {
+        return offPpm;
+    }
+}

@@ -1,0 +1,133 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.placement.MovePurpose;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Mover;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.PlanTable.OfTier;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SteeringTable;
+import io.stowage.engine.state.SteeringTable.Field;
+import io.stowage.engine.state.Tables;
+
+/** Counts moves from their grant to the report that confirms them, and keeps what operators ask about a drain. Nothing of it below level 3 of the rules. */
+public final class MoveAccounting {
+    private final ClusterTable cluster;
+    private final SteeringTable steering;
+    private final PlanTable plan;
+    private final PoolTable pools;
+    private final ChunkTable chunks;
+    private final ExtentManagerTable ems;
+    private final ChunkLoads loads;
+    private final CandidateIndex index;
+    private final BalanceRules rules;
+
+    public MoveAccounting(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        steering = tables.steering;
+        plan = tables.plan;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        ems = tables.ems;
+        loads = tables.loads;
+        this.index = index;
+        rules = new BalanceRules(tables);
+    }
+
+    /** Why a segment of a chunk is moved. */
+    public MovePurpose purpose(final int chunk, final boolean isForBalance) {
+        if (isForBalance && !chunks.isRemoving(chunk)) {
+            return MovePurpose.BALANCE;
+        }
+        return index.isEligible(chunk) ? MovePurpose.OWN : MovePurpose.EVACUATION;
+    }
+
+    /** Whether the plan still wants anything off a chunk. An extent manager may not have heard yet that it does not. */
+    public boolean isWanted(final int chunk, final int tier, final long nowMs) {
+        return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0
+                && plan.get(chunk, OfChunk.IS_LEFT_OUT) == 0
+                && rules.isOpen(nowMs);
+    }
+
+    /** A move off a chunk was granted. */
+    public void granted(final int chunk, final int tier, final long bytes) {
+        plan.add(chunk, tier, OfTier.LEAVING, bytes);
+        plan.set(chunk, tier, OfTier.OUT_LEFT, Math.max(0, plan.get(chunk, tier, OfTier.OUT_LEFT) - bytes));
+        index.emptiest().follow(chunk);
+    }
+
+    /** A move off a chunk was refused. */
+    public void refused(final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
+        if (chunks.isRemoving(chunk)) {
+            ems.mover(em, Mover.REFUSED_AT, nowMs - cluster.pausedMs());
+            ems.mover(em, Mover.REFUSED_CHUNK, Integer.toUnsignedLong(chunks.id(chunk)));
+            ems.mover(em, Mover.REFUSED_RESULT, result.value());
+            ems.mover(em, Mover.REFUSED_REASON, reason.value());
+        }
+        if (result != ResultCode.NO_SLOT && reason != Reason.NOTHING_TO_BALANCE) {
+            plan.set(chunk, OfChunk.REFUSALS, plan.get(chunk, OfChunk.REFUSALS) + 1);
+            plan.set(chunk, OfChunk.REFUSED_RESULT, result.value());
+            plan.set(chunk, OfChunk.REFUSED_REASON, reason.value());
+        }
+    }
+
+    /** A report or a delta has fewer nominal bytes on a chunk. Whether they were moved or deleted nobody tells, and the plan needs not know. */
+    public void left(final int chunk, final int tier, final long bytes) {
+        if (plan.get(chunk, tier, OfTier.DRAIN_SINCE) != 0) {
+            plan.set(chunk, tier, OfTier.DRAINED_AT, steering.get(Field.TICK_AT));
+        }
+        final long moved = Math.min(bytes, plan.leaving(chunk, tier));
+        if (moved == 0) {
+            return;
+        }
+        final long aged = Math.min(moved, plan.get(chunk, tier, OfTier.LEAVING_AGED));
+        plan.add(chunk, tier, OfTier.LEAVING_AGED, -aged);
+        plan.add(chunk, tier, OfTier.LEAVING, aged - moved);
+        final int pool = chunks.pool(chunk);
+        if (pools.run(pool, tier, Run.IS_RUNNING) != 0 && !chunks.isRemoving(chunk)) {
+            final long stored = ChunkLoads.stored(moved, plan.get(chunk, tier, OfTier.SPARSE_PPM));
+            pools.run(pool, tier, Run.MOVED_BYTES, pools.run(pool, tier, Run.MOVED_BYTES) + stored);
+            pools.run(pool, tier, Run.MOVED_AT, steering.get(Field.OPEN_MS));
+        }
+    }
+
+    /** The removal of a chunk has begun, or was cancelled. */
+    public void removalChanged(final int chunk, final long nowMs) {
+        if (cluster.level() < RulesLevel.V0_3) {
+            return;
+        }
+        final boolean isRemoving = chunks.isRemoving(chunk);
+        final long sinceMs = isRemoving ? Math.max(1, nowMs - cluster.pausedMs()) : 0;
+        for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
+            plan.set(chunk, tier, OfTier.DRAIN_SINCE, sinceMs);
+            plan.set(chunk, tier, OfTier.DRAINED_AT, sinceMs);
+            plan.set(chunk, tier, OfTier.DRAIN_BYTES, isRemoving ? loads.reported(chunk, tier) : 0);
+        }
+        plan.set(chunk, OfChunk.REFUSALS, 0);
+        steering.set(Field.IS_DUE, true);
+    }
+
+    /** The rules rose to level 3: removals that are under way count from now. */
+    public void begin(final long nowMs) {
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.isUsed(chunk) && chunks.isRemoving(chunk)) {
+                removalChanged(chunk, nowMs);
+            }
+        }
+    }
+
+    /** A chunk goes. */
+    public void chunkRemoved(final int chunk) {
+        plan.forgetChunk(chunk);
+    }
+}

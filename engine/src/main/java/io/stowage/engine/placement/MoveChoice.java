@@ -1,0 +1,249 @@
+package io.stowage.engine.placement;
+
+import io.stowage.codecs.Reason;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.EmptiestChunks;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.function.IntPredicate;
+
+/**
+ * Chooses where a moved segment goes: of the chunks on which it meets no more of its siblings than now, by the best {@link Spread}, the emptiest. Nothing is drawn: unlike
+ * new data, moves are meant to fill a chunk that has just joined. What finds no such chunk is placed as any other segment, and its {@link MovePurpose} says whether
+ * that will do. {@code io.stowage.model.placement.MoveRules} says the same in lists.
+ */
+public final class MoveChoice {
+    private final ChunkTable chunks;
+    private final NodeTable nodes;
+    private final ConfigTable config;
+    private final ChunkSpaceTable space;
+    private final SpaceLimits limits;
+    private final ChunkLoads loads;
+    private final TopologyOrder order;
+    private final EmptiestChunks emptiest;
+    private final Placement placement;
+    private final IntPredicate hasSlot;
+    private final Region whole;
+    private final Region region;
+    private final AllowedRegion allowed;
+    private final Spread spread;
+    private PlacementRequest request = new PlacementRequest();
+    private MovePurpose purpose = MovePurpose.OWN;
+    private int source;
+    private int tier;
+    private int awaited;
+    private Reason refusal = Reason.NONE;
+
+    /** Takes the memory; the predicate tells whether the move at hand gets a slot at a chunk. */
+    public MoveChoice(
+            final Tables tables, final CandidateIndex index, final Placement placement, final IntPredicate hasSlot) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        config = tables.config;
+        space = tables.chunkSpace;
+        limits = tables.limits;
+        loads = tables.loads;
+        order = index.order();
+        emptiest = index.emptiest();
+        this.placement = placement;
+        this.hasSlot = hasSlot;
+        whole = new Region(tables.cluster, index);
+        region = new Region(tables.cluster, index);
+        allowed = new AllowedRegion(tables, order, whole);
+        spread = new Spread(tables, order, region);
+    }
+
+    /**
+     * Chooses the destination; the placement has begun the extent.
+     *
+     * @param from row of the chunk that has the segment.
+     * @return row, or {@link RowTable#NONE}: then {@link #awaited} or {@link #refusal} says why, or else the placement.
+     */
+    public int choose(final PlacementRequest asked, final int from, final MovePurpose why) {
+        request = asked;
+        source = from;
+        purpose = why;
+        tier = SpaceClass.tier(asked.spaceClass());
+        awaited = RowTable.NONE;
+        refusal = Reason.NONE;
+        spread.clear(asked.pool(), RebuildHeadroom.nodesApart(config));
+        for (int i = 0; i < asked.existingCount(); i++) {
+            spread.add(asked.existing(i));
+        }
+        if (why != MovePurpose.BALANCE && isPreferredTaken()) {
+            return withSlot(placement.place(asked.preferred(), TopologyOrder.NODE));
+        }
+        final boolean seeksZone = why != MovePurpose.BALANCE && isZoneShort() && !isInZone(source);
+        final int found = seeksZone ? RowTable.NONE : search();
+        if (found != RowTable.NONE) {
+            return placement.place(found, spread.level());
+        }
+        if (awaited != RowTable.NONE) {
+            return RowTable.NONE;
+        }
+        return why == MovePurpose.BALANCE ? refuseBalance() : placeAsAnyOther();
+    }
+
+    /** {@return the chunk that the move waits for, which lacks but a slot, or {@link RowTable#NONE}} */
+    public int awaited() {
+        return awaited;
+    }
+
+    /** {@return why the segment stays where it is, or {@link Reason#NONE}} */
+    public Reason refusal() {
+        return refusal;
+    }
+
+    private boolean isPreferredTaken() {
+        final int chunk = request.preferred();
+        return chunk != RowTable.NONE
+                && placement.takes(chunk)
+                && keepsSpread(chunk)
+                && (staysBelowHighWater(chunk) || isDownhill(chunk));
+    }
+
+    private int search() {
+        allowed.begin(request);
+        if (isZoneShort() && isInZone(source)) {
+            allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
+        }
+        spread.keep(whole, source);
+        spread.first(whole);
+        int found;
+        do {
+            found = searchStep();
+        } while (found == RowTable.NONE && awaited == RowTable.NONE && spread.next(whole, TopologyOrder.NODE));
+        return found;
+    }
+
+    /** A move would rather wait for a chunk that does good than go to one that does not. */
+    private int searchStep() {
+        final int free = emptiestThatTakes(request.takesSlot());
+        if (free != RowTable.NONE && doesGood(free)) {
+            awaited = RowTable.NONE;
+            return free;
+        }
+        final int any = request.takesSlot() && awaited == RowTable.NONE ? emptiestThatTakes(false) : RowTable.NONE;
+        if (any != RowTable.NONE && doesGood(any)) {
+            return withSlot(any);
+        }
+        if (purpose != MovePurpose.OWN || free == RowTable.NONE || awaited != RowTable.NONE) {
+            return RowTable.NONE;
+        }
+        return isUphill(free) ? refuse(Reason.MOVE_UPHILL) : free;
+    }
+
+    /** The index knows neither the segment's size nor who waits for slots: a few are tried. */
+    private int emptiestThatTakes(final boolean needsSlot) {
+        for (int i = 0; i < RegionChoice.UNSURE_DRAWS / 2; i++) {
+            final int position = emptiestIn(region, needsSlot);
+            if (position == RowTable.NONE) {
+                break;
+            }
+            final int chunk = order.chunk(position);
+            if (limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects())) {
+                if (!needsSlot || hasSlot.test(chunk)) {
+                    return chunk;
+                }
+                awaited = awaited == RowTable.NONE && doesGood(chunk) ? chunk : awaited;
+            }
+            region.exclude(position, position + 1);
+        }
+        return RowTable.NONE;
+    }
+
+    private int emptiestIn(final Region where, final boolean needsSlot) {
+        final int plane = EmptiestChunks.plane(tier, purpose != MovePurpose.OWN, needsSlot);
+        int position;
+        do {
+            position = where.roomiest(emptiest.open(), plane);
+        } while (position != RowTable.NONE && emptiest.corrects(plane, position));
+        return position;
+    }
+
+    /** Tells whether it is worth while to try another segment of the chunk. */
+    private int refuseBalance() {
+        whole.reset(request.pool(), order.poolStart(request.pool()), order.poolEnd(request.pool()));
+        final int position = emptiestIn(whole, false);
+        final boolean isAnyNeedy = position != RowTable.NONE && isDownhill(order.chunk(position));
+        return refuse(isAnyNeedy ? Reason.SIBLINGS_IN_THE_WAY : Reason.NOTHING_TO_BALANCE);
+    }
+
+    private int placeAsAnyOther() {
+        final int chunk = placement.next();
+        if (chunk == RowTable.NONE) {
+            return RowTable.NONE;
+        }
+        if (purpose == MovePurpose.EVACUATION || (isZoneShort() && !isInZone(source) && isInZone(chunk))) {
+            return withSlot(chunk);
+        }
+        if (!keepsSpread(chunk)) {
+            return refuse(refusal == Reason.NONE ? Reason.MOVE_LOWERS_SPREAD : refusal);
+        }
+        return doesGood(chunk) || !isUphill(chunk) ? withSlot(chunk) : refuse(Reason.MOVE_UPHILL);
+    }
+
+    private int withSlot(final int chunk) {
+        if (!request.takesSlot() || hasSlot.test(chunk)) {
+            return chunk;
+        }
+        awaited = chunk;
+        return RowTable.NONE;
+    }
+
+    private int refuse(final Reason reason) {
+        refusal = reason;
+        return RowTable.NONE;
+    }
+
+    /** Of a chunk that keeps the spread. */
+    private boolean doesGood(final int chunk) {
+        return purpose == MovePurpose.EVACUATION
+                || isDownhill(chunk)
+                || (purpose == MovePurpose.OWN && spread.meetsMore(source, chunk) && staysBelowHighWater(chunk));
+    }
+
+    private boolean keepsSpread(final int chunk) {
+        return !spread.meetsMore(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
+    }
+
+    /** Whether the preferred zone lacks its share without this segment. */
+    private boolean isZoneShort() {
+        return request.preferredZone() != RowTable.NONE
+                && spread.countInZone(request.preferredZone()) < PlacementRequest.shareOfZone(request.width());
+    }
+
+    private boolean isInZone(final int chunk) {
+        return nodes.zone(chunks.node(chunk)) == request.preferredZone();
+    }
+
+    private boolean staysBelowHighWater(final int chunk) {
+        return limits.staysBelowHighWater(chunk, tier, request.segmentBytes());
+    }
+
+    /** Whether a chunk ends no fuller than the source. */
+    private boolean isDownhill(final int chunk) {
+        final long weight = loads.ofSegment(source, request.spaceClass(), request.segmentBytes());
+        return fill(chunk, weight) <= fill(source, -weight);
+    }
+
+    /** Moves among chunks that are about as full are the extent manager's business; beyond that balance would undo them. */
+    private boolean isUphill(final int chunk) {
+        return (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM > config.value(Setting.BALANCE_START_PPM);
+    }
+
+    private double fill(final int chunk, final long moreBytes) {
+        final long capacity = space.capacity(chunk, tier);
+        return capacity == 0 ? Double.MAX_VALUE : (double) (loads.of(chunk, tier) + moreBytes) / capacity;
+    }
+}

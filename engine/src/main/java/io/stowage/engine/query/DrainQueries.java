@@ -1,0 +1,269 @@
+package io.stowage.engine.query;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.DrainQueryDecoder;
+import io.stowage.codecs.DrainReplyEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RemovalQueryDecoder;
+import io.stowage.codecs.RemovalReplyEncoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.balance.BalanceTargets;
+import io.stowage.engine.balance.Imbalance;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.HeadroomMeasure;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfTier;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Term;
+import io.stowage.engine.table.RowTable;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+
+/** The contract of a drain: whether a set of chunks can be emptied, how far that is, and what is left afterwards. None of the set is a destination for another. */
+final class DrainQueries {
+    private static final int CHUNK = 0;
+    private static final int NODE = TopologyOrder.NODE + 1;
+    private static final int RACK = TopologyOrder.RACK + 1;
+    private static final int ZONE = TopologyOrder.ZONE + 1;
+
+    /** Extent managers report each minute, unless they are told otherwise, and the last segment may show only then. */
+    private static final long REPORT_MS = 60_000;
+
+    private final Replies replies;
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final PlanTable plan;
+    private final PoolTable pools;
+    private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
+    private final ChunkLoads loads;
+    private final TopologyOrder order;
+    private final HeadroomMeasure headroom;
+    private final BalanceTargets targets;
+    private final Imbalance imbalance;
+    private final TimeLeft time;
+    private final boolean[] isInSet;
+    private final boolean[] isTouched;
+    private final IntPredicate leaves;
+    private final IntPredicate isTold;
+    private final Page page = new Page();
+    private final DrainQueryDecoder drainQuery = new DrainQueryDecoder();
+    private final DrainReplyEncoder drainReply = new DrainReplyEncoder();
+    private final RemovalQueryDecoder removalQuery = new RemovalQueryDecoder();
+    private final RemovalReplyEncoder removalReply = new RemovalReplyEncoder();
+
+    DrainQueries(
+            final Tables tables,
+            final Replies replies,
+            final CandidateIndex index,
+            final HeadroomMeasure headroom,
+            final BalanceTargets targets) {
+        cluster = tables.cluster;
+        config = tables.config;
+        plan = tables.plan;
+        pools = tables.pools;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        loads = tables.loads;
+        order = index.order();
+        this.replies = replies;
+        this.headroom = headroom;
+        this.targets = targets;
+        imbalance = new Imbalance(tables, index);
+        time = new TimeLeft(cluster);
+        isInSet = new boolean[chunks.capacity()];
+        isTouched = new boolean[pools.capacity() * SpaceClass.TIERS];
+        leaves = chunk -> isInSet[chunk] || chunks.isRemoving(chunk);
+        isTold = row -> isTouched[row];
+    }
+
+    void drain(final CommandContext query) {
+        drainQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
+        final DrainQueryDecoder.ChunksDecoder named = drainQuery.chunks();
+        clear();
+        for (int chunk = 0; named.count() == 0 && chunk < chunks.highWater(); chunk++) {
+            if (chunks.isUsed(chunk) && chunks.isRemoving(chunk)) {
+                add(chunk);
+            }
+        }
+        while (named.hasNext()) {
+            if (!isAdded(query, named.next().chunk())) {
+                return;
+            }
+        }
+        page.lay(
+                drainQuery.after(),
+                drainQuery.pageSize(),
+                DrainReplyEncoder.RowsEncoder.sbeBlockLength(),
+                isTouched.length,
+                isTold);
+        drainReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(drainReply.header(), query, ResultCode.OK, Reason.NONE);
+        final DrainReplyEncoder.RowsEncoder rows = drainReply.next(page.next()).rowsCount(page.count());
+        for (int row = page.first(), left = page.count(); left > 0; row++) {
+            if (isTouched[row]) {
+                final int pool = row / SpaceClass.TIERS;
+                final int tier = row % SpaceClass.TIERS;
+                targets.find(pool, tier, leaves);
+                imbalance.of(targets);
+                headroom.measure(pool, tier, leaves);
+                encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
+                encodeAfterwards(rows, pool, tier);
+                left--;
+            }
+        }
+        replies.send(query, drainReply.encodedLength());
+    }
+
+    /** The same of one chunk, in short. */
+    void removal(final CommandContext query) {
+        removalQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
+        clear();
+        if (!isAdded(query, removalQuery.chunk())) {
+            return;
+        }
+        final int chunk = chunks.findById((int) removalQuery.chunk());
+        long bytes = 0;
+        long pendingBytes = 0;
+        long freeBytes = 0;
+        boolean isFeasible = true;
+        for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
+            if (isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier]) {
+                headroom.measure(chunks.pool(chunk), tier, leaves);
+                bytes += loads.reported(chunk, tier);
+                pendingBytes +=
+                        space.term(chunk, tier, Term.THICK_PENDING) + space.term(chunk, tier, Term.THIN_PENDING);
+                freeBytes += headroom.roomBytes();
+                isFeasible &= isFeasible(space.allocated(chunk, tier) + loads.reported(chunk, tier));
+            }
+        }
+        removalReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(removalReply.header(), query, ResultCode.OK, Reason.NONE);
+        removalReply
+                .bytes(bytes)
+                .segments(Math.min(Integer.MAX_VALUE, chunks.segments(chunk)))
+                .pendingBytes(pendingBytes)
+                .freeElsewhere(freeBytes)
+                .feasible(isFeasible ? BooleanType.TRUE : BooleanType.FALSE);
+        replies.send(query, removalReply.encodedLength());
+    }
+
+    private void clear() {
+        Arrays.fill(isInSet, false);
+        Arrays.fill(isTouched, false);
+    }
+
+    private boolean isAdded(final CommandContext query, final long id) {
+        final int chunk = chunks.findById((int) id);
+        if (chunk == RowTable.NONE) {
+            replies.send(query, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, id);
+            return false;
+        }
+        add(chunk);
+        return true;
+    }
+
+    private void add(final int chunk) {
+        isInSet[chunk] = true;
+        for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
+            isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier] |=
+                    space.capacity(chunk, tier) > 0 || loads.reported(chunk, tier) > 0;
+        }
+    }
+
+    private void encodeProgress(final DrainReplyEncoder.RowsEncoder row, final int tier, final long activeMs) {
+        long leftBytes = 0;
+        long startBytes = 0;
+        long storedBytes = 0;
+        long segments = 0;
+        long heldBytes = 0;
+        long runningMs = 0;
+        long idleMs = Long.MAX_VALUE;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            final int chunk = targets.chunk(position);
+            if (isInSet[chunk]) {
+                final long reported = loads.reported(chunk, tier);
+                leftBytes += reported;
+                startBytes += Math.max(reported, plan.get(chunk, tier, OfTier.DRAIN_BYTES));
+                storedBytes += ChunkLoads.stored(reported, loads.sparsePpm(chunk, tier));
+                segments += chunks.segments(chunk, tier);
+                heldBytes += targets.load(position);
+                if (chunks.isRemoving(chunk)) {
+                    runningMs = Math.max(runningMs, activeMs - plan.get(chunk, tier, OfTier.DRAIN_SINCE));
+                    idleMs = Math.min(idleMs, activeMs - plan.get(chunk, tier, OfTier.DRAINED_AT));
+                }
+            }
+        }
+        time.find(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), REPORT_MS);
+        row.leftBytes(leftBytes)
+                .startBytes(startBytes)
+                .storedBytes(storedBytes)
+                .segments(segments)
+                .busiestBytes(imbalance.busiest())
+                .runningMs(runningMs)
+                .idleMs(Math.min(idleMs, runningMs))
+                .soonestMs(time.soonestMs())
+                .latestMs(time.latestMs())
+                .feasible(isFeasible(heldBytes + leftBytes) ? BooleanType.TRUE : BooleanType.FALSE);
+    }
+
+    private void encodeAfterwards(final DrainReplyEncoder.RowsEncoder row, final int pool, final int tier) {
+        long leavingBytes = 0;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            leavingBytes += targets.takesPart(position) ? 0 : targets.load(position) - targets.target(position);
+        }
+        row.missingBytes(headroom.missingBytes())
+                .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
+                .pool(pools.id(pool))
+                .places(places())
+                .racks(headroom.takers(RACK))
+                .zones(headroom.takers(ZONE))
+                .losableChunks(headroom.losable(CHUNK))
+                .losableNodes(headroom.losable(NODE))
+                .losableRacks(headroom.losable(RACK))
+                .losableZones(headroom.losable(ZONE))
+                .fullestAfterPpm(imbalance.fullestAfterPpm())
+                .widest((short) headroom.widest())
+                .tier(Tier.get((short) tier))
+                .lessSpread(
+                        loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK) ? BooleanType.TRUE : BooleanType.FALSE);
+    }
+
+    /** What holds nothing can always go. */
+    private boolean isFeasible(final long heldBytes) {
+        return heldBytes == 0 || (headroom.missingBytes() == 0 && places() >= Math.max(1, headroom.widest()));
+    }
+
+    private int places() {
+        return headroom.takers(RebuildHeadroom.nodesApart(config) ? NODE : CHUNK);
+    }
+
+    /** Whether the widest extents have fewer domains of a level to stand in afterwards. */
+    private boolean loses(final int level) {
+        int now = 0;
+        int afterwards = 0;
+        for (int start = targets.start(); start < targets.end(); start = order.end(start, level)) {
+            boolean holds = false;
+            boolean stays = false;
+            for (int position = start; position < order.end(start, level); position++) {
+                holds |= targets.load(position) > 0;
+                stays |= targets.capacity(position) > 0 && !leaves.test(targets.chunk(position));
+            }
+            now += holds ? 1 : 0;
+            afterwards += stays ? 1 : 0;
+        }
+        return afterwards < Math.min(now, headroom.widest());
+    }
+}
