@@ -19,6 +19,7 @@ import io.stowage.tools.journal.JournalCommand;
 import io.stowage.tools.journal.Snapshot;
 import io.stowage.tools.machine.Probe;
 import io.stowage.tools.members.ClusterCommand;
+import io.stowage.tools.plan.Plan;
 import io.stowage.tools.scenario.ScenarioCommand;
 import io.stowage.tools.serve.ErrorsCommand;
 import io.stowage.tools.serve.Init;
@@ -64,6 +65,7 @@ final class Commands {
             Map.entry("alloc", Alloc::new),
             Map.entry("free", Free::new),
             Map.entry("explain", Explain::new),
+            Map.entry("plan", Plan::new),
             Map.entry("scenario", ScenarioCommand::new),
             Map.entry("export", Export::new),
             Map.entry("import", Import::new),

@@ -66,6 +66,18 @@ class ReadingCommandsTest {
     }
 
     @Test
+    void shouldPlanAlikeOnTheServerAndOnItsDirectory() {
+        final JsonNode asked = server.run("plan", "--json").json();
+        final JsonNode replayed =
+                Cli.run("plan", directory.toString(), "--json").json();
+
+        assertThat(asked.at("/understood/rackCount").intValue()).isEqualTo(3);
+        assertThat(asked.at("/today/0/capacityBytes").longValue()).isEqualTo(3 * TIB);
+        assertThat(asked.at("/today/0/newBytes").longValue()).isPositive();
+        assertThat(replayed.get("today")).isEqualTo(asked.get("today"));
+    }
+
+    @Test
     void shouldListNodesAndTopology() {
         final JsonNode nodes = server.run("node", "list", "--json").json();
         assertThat(ClusterCommandsTest.values(nodes, "name")).containsExactly("n1", "n2", "n3");

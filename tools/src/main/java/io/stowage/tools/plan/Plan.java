@@ -1,0 +1,133 @@
+package io.stowage.tools.plan;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.tools.Stowage;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.connect.ServerConnection;
+import io.stowage.tools.inventory.Hints;
+import io.stowage.tools.inventory.Inventories;
+import io.stowage.tools.inventory.Inventory;
+import io.stowage.tools.output.Json;
+import io.stowage.tools.output.Page;
+import io.stowage.tools.output.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** Answers questions of capacity on a copy of a cluster, or on another system's inventory. */
+@Command(
+        name = "plan",
+        description = {
+            "Tell how full a cluster is, what new data may take, and what may be lost. Changes nothing.",
+            "It works on a copy of a running server's state, of a data directory's, or on the disks of another system."
+        },
+        footer = {
+            "",
+            "What to save for --of:",
+            "  Ceph       ceph osd df tree -f json",
+            "  Ozone      ozone admin datanode list --most-used --all --json",
+            "  HDFS       hdfs dfsadmin -report",
+            "  LINSTOR    linstor -m storage-pool list, and linstor -m node list",
+            "  SeaweedFS  echo volume.list | weed shell",
+            "  a table    CSV with headings like node, rack, disks, disk size, used"
+        })
+public final class Plan implements Runnable {
+    private static final List<String> OF_A_SERVER = List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "Data directory whose journal is read; its server may run. Default: ask the server.")
+    private @Nullable Path directory;
+
+    @Option(
+            names = "--of",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Files of one other system; their kind is found out.")
+    private List<Path> files = new ArrayList<>();
+
+    @Mixin(name = "hints")
+    private Hints hints = new Hints();
+
+    @Mixin
+    private ConnectOptions connect = new ConnectOptions();
+
+    @Option(names = "--json", description = "JSON for programs: exact bytes, and each disk that was read.")
+    private boolean json;
+
+    /** Made by picocli. */
+    public Plan() {}
+
+    @Override
+    public void run() {
+        check();
+        final Terminal terminal = Stowage.of(spec).terminal();
+        if (!files.isEmpty()) {
+            final Inventory inventory = Inventories.read(files, hints);
+            try (Sandbox sandbox = InventoryLoader.load(inventory)) {
+                answer(sandbox, Understood.of(inventory, sandbox));
+            }
+        } else if (directory != null) {
+            try (Sandbox sandbox =
+                    StateCopy.ofDirectory(directory, Stowage.of(spec).overrides(), terminal)) {
+                final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
+                answer(sandbox, Understood.of("the journal of " + directory + " at " + time, sandbox));
+            }
+        } else {
+            try (ServerConnection connection = connect.open();
+                    Sandbox sandbox = copy(connection)) {
+                answer(sandbox, Understood.of(connection.serverName(), sandbox));
+            }
+        }
+    }
+
+    private Sandbox copy(final ServerConnection connection) {
+        try (BlockingOperator operator = connect.operator(connection)) {
+            return StateCopy.ofServer(operator);
+        }
+    }
+
+    private void answer(final Sandbox sandbox, final Understood understood) {
+        final Page page = new PlanPage(understood, PoolFigures.of(sandbox));
+        final Terminal terminal = Stowage.of(spec).terminal();
+        terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+    }
+
+    private void check() {
+        final ParseResult told = spec.commandLine().getParseResult();
+        final boolean namesServer = OF_A_SERVER.stream().anyMatch(told::hasMatchedOption);
+        if ((files.isEmpty() ? 0 : 1) + (directory == null ? 0 : 1) + (namesServer ? 1 : 0) > 1) {
+            throw wrong("plan for what? Name one of: files by --of, a data directory, a server");
+        }
+        if (directory != null && Files.isRegularFile(directory)) {
+            throw wrong(directory + " is a file; an inventory is read by --of " + directory);
+        }
+        for (final OptionSpec hint :
+                Objects.requireNonNull(spec.mixins().get("hints")).options()) {
+            if (files.isEmpty() && told.hasMatchedOption(hint.longestName())) {
+                throw wrong(hint.longestName() + " says how to read the files of --of; name them, or leave it out");
+            }
+        }
+    }
+
+    private ParameterException wrong(final String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

@@ -1,0 +1,38 @@
+package io.stowage.tools.plan;
+
+import io.stowage.tools.output.Json;
+import io.stowage.tools.output.Look;
+import io.stowage.tools.output.Page;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The answer of {@code plan}: first what was understood, then how the pools stand today. */
+record PlanPage(Understood understood, List<PoolFigures> today) implements Page {
+    private static final int MIN_WIDTH = 40;
+    private static final int MAX_WIDTH = 120;
+
+    @Override
+    public Object json() {
+        return Json.object(
+                "understood", understood.json(),
+                "today",
+                        today.stream()
+                                .map(pool -> pool.json(understood.redundancy()))
+                                .toList());
+    }
+
+    @Override
+    public String text(final Look look) {
+        final int width = Math.clamp(look.width(), MIN_WIDTH, MAX_WIDTH);
+        final List<String> lines = new ArrayList<>(List.of("Understood"));
+        lines.addAll(understood.lines(width));
+        lines.add("");
+        lines.add("Today" + (understood.disks().isEmpty() ? "" : ", by Stowage's rules")
+                + (understood.isEstimated() ? ", from estimates" : ""));
+        if (today.isEmpty()) {
+            lines.add("  no disk has told its size yet");
+        }
+        today.forEach(pool -> lines.addAll(PoolWords.of(pool, understood.redundancy(), width)));
+        return String.join("\n", lines);
+    }
+}

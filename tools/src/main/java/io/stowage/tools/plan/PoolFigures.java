@@ -1,0 +1,110 @@
+package io.stowage.tools.plan;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.output.Json;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a tier of a pool stands: how full it is, what it still takes, and what it could lose.
+ *
+ * @param diskCount  chunks with capacity there, also those that take nothing.
+ * @param fullestPpm fill of its fullest chunk, parts per million.
+ * @param worst      the loss that would be hardest to rebuild.
+ * @param worstName  of a chunk in that loss; empty: nothing is stored.
+ */
+record PoolFigures(
+        HeadroomRow room, int diskCount, long fullestPpm, String fullestName, LossRow worst, String worstName) {
+    private static final double MILLION = 1e6;
+
+    /** Of each tier of each pool that has capacity, as the sandbox stands now. */
+    static List<PoolFigures> of(final Sandbox sandbox) {
+        final BlockingQueries queries = sandbox.queries();
+        final Fleet fleet = Fleet.of(queries);
+        final Map<List<Object>, List<SpaceRow>> rowsByPoolAndTier = queries.space().stream()
+                .filter(row -> row.capacity() > 0)
+                .collect(Collectors.groupingBy(row -> List.of(fleet.poolOf(row.chunk()), row.tier())));
+        final List<HeadroomRow> rooms = queries.headroom();
+        final List<LossRow> losses = queries.worstLosses();
+        final List<PoolFigures> pools = new ArrayList<>();
+        for (int i = 0; i < rooms.size(); i++) {
+            final HeadroomRow room = rooms.get(i);
+            final List<SpaceRow> rows =
+                    Objects.requireNonNull(rowsByPoolAndTier.get(List.<Object>of(room.pool(), room.tier())));
+            final SpaceRow row = Collections.max(rows, Comparator.comparingLong(PoolFigures::ppm));
+            final LossRow worst = losses.get(i);
+            pools.add(new PoolFigures(
+                    room,
+                    rows.size(),
+                    ppm(row),
+                    name(sandbox, fleet, row.chunk()),
+                    worst,
+                    name(sandbox, fleet, worst.chunk())));
+        }
+        return pools;
+    }
+
+    private static long ppm(final SpaceRow row) {
+        return Math.round(MILLION * row.allocated() / row.capacity());
+    }
+
+    private static String name(final Sandbox sandbox, final Fleet fleet, final int chunk) {
+        return sandbox.diskNames().getOrDefault(chunk, fleet.chunkName(chunk));
+    }
+
+    /** With what new data may take in users' bytes, where the redundancy is known. */
+    Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy) {
+        return Json.object(
+                "pool",
+                room.name(),
+                "tier",
+                room.tier(),
+                "diskCount",
+                diskCount,
+                "capacityBytes",
+                room.capacityBytes(),
+                "usedBytes",
+                room.allocatedBytes(),
+                "fullestPpm",
+                fullestPpm,
+                "fullest",
+                fullestName,
+                "newBytes",
+                room.newBytes(),
+                "newNetBytes",
+                redundancy == null ? null : redundancy.netBytes(room.newBytes()),
+                "keptBytes",
+                room.keptBytes(),
+                "taking",
+                Json.object(
+                        "disks", room.chunks(), "nodes", room.nodes(), "racks", room.racks(), "zones", room.zones()),
+                "losable",
+                Json.object(
+                        "disks",
+                        room.losableChunks(),
+                        "nodes",
+                        room.losableNodes(),
+                        "racks",
+                        room.losableRacks(),
+                        "zones",
+                        room.losableZones()),
+                "worstLoss",
+                Json.object(
+                        "domain", worst.domain(),
+                        "at", worstName,
+                        "heldBytes", worst.heldBytes(),
+                        "rebuiltBytes", worst.rebuiltBytes(),
+                        "missingBytes", worst.missingBytes()));
+    }
+}

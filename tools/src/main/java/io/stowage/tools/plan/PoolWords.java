@@ -1,0 +1,101 @@
+package io.stowage.tools.plan;
+
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.Tier;
+import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.output.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The figures of a pool for somebody who does not know Stowage: a chunk is a disk. */
+final class PoolWords {
+    private PoolWords() {}
+
+    /** A heading, and a paragraph each on fill, new data and losses. */
+    static List<String> of(final PoolFigures pool, final @Nullable Redundancy redundancy, final int width) {
+        final HeadroomRow room = pool.room();
+        return List.of(
+                "  pool " + room.name() + (room.tier() == Tier.CAPACITY ? "" : ", performance tier") + ": "
+                        + Text.count(pool.diskCount(), "disk")
+                        + (room.chunks() == pool.diskCount()
+                                ? ""
+                                : ", " + Text.count(room.chunks()) + " of them in service")
+                        + " on " + Text.count(room.nodes(), "node"),
+                Text.wrap("    fill      ", fill(pool), width),
+                Text.wrap("    new data  ", newData(pool, redundancy), width),
+                Text.wrap("    loss      ", loss(pool), width));
+    }
+
+    private static String fill(final PoolFigures pool) {
+        final HeadroomRow room = pool.room();
+        return Text.bytes(room.allocatedBytes()) + " of " + Text.bytes(room.capacityBytes()) + ", "
+                + Text.percent(room.allocatedBytes(), room.capacityBytes())
+                + (room.allocatedBytes() == 0
+                        ? ""
+                        : "; the fullest disk is " + pool.fullestName() + ", "
+                                + Text.percent(pool.fullestPpm(), 1_000_000));
+    }
+
+    private static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy) {
+        final HeadroomRow room = pool.room();
+        if (redundancy != null && room.nodes() < redundancy.segments()) {
+            return "none: with " + redundancy + " it takes " + Text.count(redundancy.segments(), "node");
+        }
+        if (room.newBytes() == 0) {
+            return room.keptBytes() > 0 ? "none: the rest is kept free for a rebuild" : "none: too few nodes have room";
+        }
+        return "may take " + Text.bytes(room.newBytes()) + " of the disks"
+                + (redundancy == null
+                        ? ""
+                        : ", which is " + Text.bytes(redundancy.netBytes(room.newBytes())) + " of data with "
+                                + redundancy)
+                + (room.keptBytes() == 0
+                        ? ""
+                        : "; " + Text.bytes(room.keptBytes()) + " more are kept free for a rebuild");
+    }
+
+    private static String loss(final PoolFigures pool) {
+        final HeadroomRow room = pool.room();
+        final LossRow worst = pool.worst();
+        if (room.allocatedBytes() == 0) {
+            return "nothing is stored yet";
+        }
+        if (worst.widest() == 1) {
+            return "data has no second copy: what a lost disk held cannot be rebuilt";
+        }
+        final List<String> ways = new ArrayList<>();
+        add(ways, room.losableZones(), "zone");
+        add(ways, room.losableRacks(), "rack");
+        add(ways, room.losableNodes(), "node");
+        add(ways, room.losableChunks(), "disk");
+        if (!ways.isEmpty()) {
+            return "there is room to rebuild " + String.join(", or ", ways)
+                    + (room.losableChunks() > 1 ? ", each before the next is lost" : "")
+                    + (worst.widest() == 0 ? "; on how many nodes the data must stay spread is not known" : "");
+        }
+        if (room.nodes() < worst.widest() || (room.nodes() == worst.widest() && worst.rebuiltBytes() == 0)) {
+            return "what is lost can be rebuilt only on a further node: data is spread over "
+                    + Text.count(worst.widest(), "node");
+        }
+        if (worst.missingBytes() == 0) {
+            return "the disks in service have too little room to rebuild all after the loss of the largest";
+        }
+        return "if "
+                + (worst.domain() == FailureDomain.CHUNK
+                        ? ""
+                        : "the " + worst.domain().name().toLowerCase(Locale.ROOT) + " with ")
+                + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
+                + Text.bytes(worst.heldBytes())
+                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
+    }
+
+    private static void add(final List<String> ways, final int count, final String one) {
+        if (count > 0) {
+            ways.add(Text.count(count, one));
+        }
+    }
+}

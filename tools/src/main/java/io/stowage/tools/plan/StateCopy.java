@@ -1,0 +1,222 @@
+package io.stowage.tools.plan;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.RulesStatus;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Setting;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.ToolException;
+import io.stowage.tools.journal.JournalDirectory;
+import io.stowage.tools.journal.PointInLog;
+import io.stowage.tools.journal.ReplayedState;
+import io.stowage.tools.output.Terminal;
+import io.stowage.tools.output.Text;
+import io.stowage.tools.serve.ServerSettings;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Copies Stowage's own state into a sandbox. It only reads, so the server may run. */
+final class StateCopy {
+    private static final int LAST_PORT = 65_535;
+
+    private final Fleet original;
+    private final List<ConfigRow> settings;
+    private final Map<Integer, List<SpaceRow>> spaceByChunk;
+    private final Map<List<Object>, Integer> widthByPoolAndTier = new HashMap<>();
+    private final RulesStatus rules;
+    private final List<HeadroomRow> rooms;
+
+    private StateCopy(final BlockingQueries server) {
+        original = Fleet.of(server);
+        settings = server.config();
+        spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
+        rules = server.rules();
+        rooms = tellsWidths() ? server.headroom() : List.of();
+        if (tellsWidths()) {
+            server.worstLosses().forEach(row -> widthByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widest()));
+        }
+    }
+
+    private boolean tellsWidths() {
+        return rules.newestLevel() >= RulesLevel.V0_3;
+    }
+
+    /** The very state that the snapshots and the journal of a data directory end with, within its limits, raised to the newest rules. To be closed. */
+    static Sandbox ofDirectory(final Path directory, final Map<String, String> overrides, final Terminal terminal) {
+        final Limits limits =
+                ServerSettings.limits(JournalDirectory.settings(JournalDirectory.require(directory), overrides));
+        final Engine engine = ReplayedState.at(directory, limits, PointInLog.END, true, terminal)
+                .engine();
+        if (!engine.isStarted()) {
+            engine.close();
+            throw new ToolException(directory + " holds no state yet");
+        }
+        final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
+        noteLevel(engine.level(), sandbox.notes());
+        for (int level = engine.level() + 1; level <= RulesLevel.NEWEST; level++) {
+            sandbox.local().raiseLevel(level);
+        }
+        return sandbox;
+    }
+
+    /**
+     * What a server's queries tell, by the newest rules: settings, pools, nodes, and chunks with their ids, states and allocated bytes. They do not tell
+     * whose the bytes are, so all are thick and belong to made-up extent managers. To be closed.
+     */
+    static Sandbox ofServer(final BlockingQueries server) {
+        final StateCopy copy = new StateCopy(server);
+        final Fleet fleet = copy.original;
+        final Sandbox sandbox = Sandbox.empty(
+                fleet.nodes().size(), fleet.chunks().size(), fleet.pools().size());
+        try {
+            copy.fill(new FleetBuilder(sandbox));
+            copy.note(sandbox.notes());
+            copy.noteOtherRoom(sandbox);
+            return sandbox;
+        } catch (final RuntimeException e) {
+            sandbox.close();
+            throw e;
+        }
+    }
+
+    private void fill(final FleetBuilder fleet) {
+        copySettings(fleet);
+        original.pools().stream()
+                .sorted(Comparator.comparingInt(PoolRow::pool))
+                .forEach(pool -> fleet.pool(pool.name()));
+        for (final NodeRow node : original.nodes()) {
+            fleet.node(IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
+        }
+        final Set<String> addresses = new HashSet<>();
+        original.chunks().forEach(row -> addresses.add(row.ip() + ' ' + row.port()));
+        final Set<Integer> inMaintenance = new TreeSet<>();
+        for (final ChunkRow row : original.chunks()) {
+            final FleetBuilder.Chunk chunk = fleet.chunk(
+                    row.chunk(), IpAddresses.parse(row.ip()), port(row, addresses), original.poolName(row.pool()));
+            copySpace(fleet, row, chunk);
+            copyState(fleet, row, chunk);
+            final NodeRow node = original.node(row.node());
+            if (node != null && node.maintenance()) {
+                inMaintenance.add(chunk.node());
+            }
+        }
+        inMaintenance.forEach(node -> fleet.maintenance(node, true));
+        fleet.report();
+    }
+
+    private void copySettings(final FleetBuilder fleet) {
+        for (final ConfigRow row : settings) {
+            final Setting known = Setting.ofCode(row.key().value());
+            if (known != null && row.value() != known.defaultValue()) {
+                fleet.setting(row.key(), row.value());
+            }
+        }
+    }
+
+    /** A chunk whose place another one has taken has no port, and cannot be registered without. */
+    private static int port(final ChunkRow row, final Set<String> addresses) {
+        int port = row.port() == 0 ? LAST_PORT : row.port();
+        while (row.port() == 0 && !addresses.add(row.ip() + ' ' + port)) {
+            port--;
+        }
+        return port;
+    }
+
+    private void copySpace(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+        final Map<Tier, Long> capacities = new EnumMap<>(Tier.class);
+        for (final SpaceRow space : spaceByChunk.getOrDefault(row.chunk(), List.of())) {
+            capacities.put(space.tier(), space.capacity());
+            final long prioritized = space.thickPrioritized()
+                    + space.thickPendingPrioritized()
+                    + space.thickRxPrioritized()
+                    + space.thinUsedPrioritized()
+                    + space.thinNewFreshPrioritized()
+                    + space.thinNewAgingPrioritized()
+                    + space.thinPendingPrioritized()
+                    + space.thinRxPrioritized();
+            final int width = widthByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0);
+            final long normal = space.allocated() - prioritized;
+            fleet.hold(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, width);
+            fleet.hold(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, width);
+        }
+        if (row.health() != Health.INITIALIZING) {
+            fleet.keepAlive(chunk, capacities, row.health() == Health.WARNING);
+        }
+    }
+
+    /** The share of the reported segments; bytes that are only reserved have none yet, and count as one. */
+    private static long segments(final SpaceRow space, final long bytes) {
+        return Math.max(1, Math.round((double) space.segments() * bytes / Math.max(1, space.allocated())));
+    }
+
+    private static void copyState(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+        if (row.adminState() == AdminState.REMOVING) {
+            fleet.drain(chunk);
+        }
+        if (row.isolation() == Isolation.SUBHEALTH) {
+            fleet.isolate(chunk);
+        }
+        if (row.health() == Health.LOST) {
+            fleet.lose(chunk);
+        } else if (row.health() == Health.DISCONNECTED) {
+            fleet.silence(chunk);
+        }
+    }
+
+    private void note(final List<String> notes) {
+        if (spaceByChunk.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(space -> space.allocated() != space.thick())) {
+            notes.add(
+                    "Thin and reserved space counts as thick, with the bytes that it takes now; the data directory gives an exact copy.");
+        }
+        if (!tellsWidths()) {
+            notes.add(
+                    "The server is too old to tell how many segments its extents have, so the answers may be too hopeful; the data directory tells it.");
+        }
+        noteLevel(rules.level(), notes);
+    }
+
+    /** A server tells only its widest extents. Where too few nodes are left for those, narrower ones may still fit. */
+    private void noteOtherRoom(final Sandbox sandbox) {
+        for (final HeadroomRow copied : sandbox.queries().headroom()) {
+            rooms.stream()
+                    .filter(room -> room.name().equals(copied.name()) && room.tier() == copied.tier())
+                    .filter(room -> Math.abs(room.newBytes() - copied.newBytes()) > room.capacityBytes() / 100)
+                    .forEach(room -> sandbox.notes()
+                            .add("In pool " + room.name() + ", " + room.tier() + ", the server lets new data take "
+                                    + Text.bytes(room.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
+                                    + ": it knows only the widest extents."));
+        }
+    }
+
+    private static void noteLevel(final int level, final List<String> notes) {
+        if (level < RulesLevel.NEWEST) {
+            notes.add("The cluster decides by level " + level + " of the rules, and the plan by level "
+                    + RulesLevel.NEWEST + '.');
+        }
+    }
+}
