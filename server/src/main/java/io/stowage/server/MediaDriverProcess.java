@@ -24,7 +24,7 @@ public final class MediaDriverProcess {
     }
 
     /** Whether a driver has left a directory behind, and its process has ended. */
-    static boolean isGone(final String aeronDirectory) {
+    public static boolean isGone(final String aeronDirectory) {
         final long pid = pid(aeronDirectory);
         return pid != UNKNOWN && ProcessHandle.of(pid).isEmpty();
     }

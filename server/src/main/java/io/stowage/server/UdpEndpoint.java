@@ -20,7 +20,7 @@ public record UdpEndpoint(String host, int port) {
 
     private static final int MAX_PORT = 65_535;
 
-    static UdpEndpoint parse(final String text) {
+    public static UdpEndpoint parse(final String text) {
         final int colon = text.lastIndexOf(':');
         if (colon > 0) {
             try {

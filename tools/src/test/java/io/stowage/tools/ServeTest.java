@@ -167,6 +167,30 @@ class ServeTest {
     }
 
     @Test
+    void shouldNotTakeAnotherServerForThatOfTheDirectory() throws IOException {
+        final Path stopped = scratch.resolve("stopped");
+        final Path client = Files.createDirectory(scratch.resolve("client"));
+        final String cluster;
+        try (TestServer own = TestServer.launch(stopped)) {
+            cluster = own.clusterId();
+        }
+        try (TestServer other = TestServer.launch(scratch.resolve("other"))) {
+            final String itsPort = "server.endpoint = \"" + other.endpoint() + "\"\n";
+            Files.writeString(stopped.resolve("stowage.conf"), itsPort);
+            Files.writeString(client.resolve("stowage.conf"), itsPort);
+            final String[] status = {"status", "--timeout", "60", "--dir", client.toString()};
+
+            assertThat(Cli.run("status", "--dir", stopped.toString()).complaint(ExitCode.FAILED))
+                    .startsWith("stowage: the server of " + stopped + " is not running; start it");
+            // A directory without a server of its own, as that of an agent.
+            assertThat(Cli.run(status).text()).contains(other.clusterId());
+
+            Files.writeString(client.resolve("stowage.conf"), itsPort + "server.cluster-id = \"" + cluster + '"');
+            assertThat(Cli.run(status).complaint(ExitCode.FAILED)).contains(cluster);
+        }
+    }
+
+    @Test
     void shouldSayThatNoServerRuns() {
         assertThat(Cli.run("status", "--dir", scratch.toString(), "--connect", "ipc")
                         .complaint(ExitCode.FAILED))

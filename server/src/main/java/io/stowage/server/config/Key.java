@@ -255,8 +255,8 @@ public enum Key {
             "client.connect",
             text(""),
             "Server that the commands speak to: HOST:PORT, ipc, or the members of a cluster as in"
-                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT. Empty: that of the data directory if it runs, else"
-                    + " localhost."),
+                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT. Empty: that of the data directory; where none with"
+                    + " a server is named, localhost."),
 
     AGENT_DATA_IP(
             "agent.data-ip",

@@ -75,10 +75,15 @@ public final class DataDirectory {
      * the pen must not lead to another one.
      */
     public void requireThere() {
-        if ((told != null || !variable().isEmpty()) && !Files.isDirectory(path())) {
+        if (isTold() && !Files.isDirectory(path())) {
             throw new ToolException("there is no data directory " + path() + "; name one with --dir or $" + VARIABLE
                     + ", or a server with --connect");
         }
+    }
+
+    /** Whether the directory was named, by the option or the variable. */
+    public boolean isTold() {
+        return told != null || !variable().isEmpty();
     }
 
     /** The directory, created if it is not there. */

@@ -6,6 +6,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.MediaContext;
+import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.config.Key;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.config.DataDirectory;
@@ -33,7 +34,7 @@ public final class ConnectOptions {
             paramLabel = "SERVER",
             description =
                     "HOST:PORT of the server, 'cluster:0=HOST:PORT,1=HOST:PORT,...' for the members of a cluster, or 'ipc'"
-                            + " for the server of --dir on this machine. Default: that server if it runs, else localhost:"
+                            + " for the server of --dir on this machine. Default: that server; where no --dir with a server is named, localhost:"
                             + Protocol.DEFAULT_PORT + '.')
     private @Nullable String connect;
 
@@ -81,7 +82,21 @@ public final class ConnectOptions {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
-        return ServerConnection.open(target(path, settings), timeoutNs, secrets(path, settings), clusterId);
+        final String told = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
+        final String aeronDirectory = aeronDirectory(path, settings);
+        if (told.isEmpty() && directory.isTold() && !MediaDriverProcess.isAlive(aeronDirectory)) {
+            directory.requireThere();
+            final OwnServer own = OwnServer.of(path, aeronDirectory, settings);
+            return ServerConnection.open(
+                    Target.udp(own.endpoint(), true, path),
+                    timeoutNs,
+                    secrets(path, settings),
+                    clusterId == null ? own.clusterId() : clusterId);
+        }
+        // A server of a named directory that ends just now must not lead to another one either.
+        final String server = told.isEmpty() && directory.isTold() ? Protocol.IPC_CHANNEL : told;
+        return ServerConnection.open(
+                Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
     }
 
     /** The configuration of this machine's server or member, or of a client. */
@@ -104,14 +119,6 @@ public final class ConnectOptions {
         } catch (final StowageException refused) {
             throw connection.explain(refused);
         }
-    }
-
-    private Target target(final Path path, final Settings settings) {
-        final String told = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
-        if (told.isEmpty()) {
-            directory.requireThere();
-        }
-        return Target.choose(told, path, aeronDirectory(path, settings));
     }
 
     /** Where the server or member of a data directory has its media driver. */

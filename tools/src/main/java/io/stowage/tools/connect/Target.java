@@ -83,7 +83,7 @@ record Target(String channel, @Nullable String aeronDirectory, String name, Path
         return udp(told.isEmpty() ? "localhost:" + Protocol.DEFAULT_PORT : told, told.isEmpty(), directory);
     }
 
-    private static Target udp(final String told, final boolean isDefault, final Path directory) {
+    static Target udp(final String told, final boolean isDefault, final Path directory) {
         if (told.startsWith("aeron:")) {
             return new Target(told, null, told, directory);
         }

@@ -1,0 +1,53 @@
+package io.stowage.tools.connect;
+
+import io.stowage.server.HostDirectory;
+import io.stowage.server.MediaDriverProcess;
+import io.stowage.server.UdpEndpoint;
+import io.stowage.server.config.Key;
+import io.stowage.server.journal.MarkFile;
+import io.stowage.tools.config.Settings;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server of a data directory that was named, where shared memory does not lead to it: it is another user's, in a container, or the directory is that of an
+ * agent. Whoever else listens on this machine must not be taken for it.
+ *
+ * @param endpoint  at which it would listen.
+ * @param clusterId that it must have; null: the directory does not say.
+ */
+record OwnServer(String endpoint, @Nullable UUID clusterId) {
+    /** Fails where the directory has a server that is known not to run. Leaves its lock alone: a look at that could keep the server from starting. */
+    static OwnServer of(final Path directory, final String aeronDirectory, final Settings settings) {
+        final boolean hasState = HostDirectory.hasServerState(directory);
+        final MarkFile mark = hasState ? MarkFile.read(directory) : null;
+        final boolean hasEnded = mark == null
+                || mark.closedPosition() != MarkFile.NOT_CLOSED
+                || MediaDriverProcess.isGone(aeronDirectory);
+        if (hasState && hasEnded) {
+            throw new NoAnswerException(
+                    "the server of " + directory + " is not running; start it with 'stowage serve --dir " + directory
+                            + "', or name another with --connect HOST:PORT");
+        }
+        final int port = UdpEndpoint.parse(settings.string(Key.SERVER_ENDPOINT)).port();
+        if (port == 0) {
+            throw new NoAnswerException(
+                    "no server runs on " + directory + "; start one, or name one with --connect HOST:PORT");
+        }
+        return new OwnServer(
+                "localhost:" + port,
+                mark == null || (mark.clusterHigh() | mark.clusterLow()) == 0
+                        ? configuredCluster(settings)
+                        : new UUID(mark.clusterHigh(), mark.clusterLow()));
+    }
+
+    private static @Nullable UUID configuredCluster(final Settings settings) {
+        final String text = settings.string(Key.SERVER_CLUSTER_ID);
+        try {
+            return text.isEmpty() ? null : UUID.fromString(text);
+        } catch (final IllegalArgumentException notOne) {
+            throw settings.bad(Key.SERVER_CLUSTER_ID, "it is not a UUID");
+        }
+    }
+}
