@@ -59,7 +59,8 @@ class NodeWorkTest {
                 CompletableFuture.supplyAsync(() -> server.run("chunk", "replace", "3", "--yes"));
         holds(600, 1, 2, 5);
 
-        assertThat(again.join().out()).contains("its disk may be pulled now", "n3 (10.0.0.3)");
+        assertThat(again.join().out())
+                .contains("its disk may be pulled now", "chunk 5 (n3:10205) joined later and works");
         assertThat(chunks("chunk")).containsExactlyInAnyOrder("1", "2", "4", "5");
     }
 
@@ -107,14 +108,44 @@ class NodeWorkTest {
         holds(600, 1, 2, 4);
 
         assertThat(server.run("node", "replace", "n3", "--yes").text()).contains("stays: chunk 4");
+        assertThat(server.run("node", "replace", "n3", "--yes", "--force", "--no-wait")
+                        .complaint(ExitCode.FAILED))
+                .contains("nothing to do", "stowage node replace n3 --up-to 4");
         assertThat(chunks("adminState")).hasSize(3).containsOnly("IN_USE");
+    }
+
+    @Test
+    void shouldEmptyAWorkingMachineOnceHoweverOftenItIsTold() {
+        final String[] replace = {"node", "replace", "n3", "--up-to", "3", "--yes", "--force", "--no-wait"};
+        assertThat(server.run(replace).out()).contains("is not empty yet");
+        addChunk(4, 3, 1024);
+        assertThat(server.run("node", "replace", "n3", "--yes", "--no-wait").out())
+                .contains("is not empty yet");
+        holds(600, 1, 2, 4);
+
+        assertThat(server.run(replace).out()).contains("stays: chunk 4");
+
+        assertThat(server.run(replace).complaint(ExitCode.FAILED)).contains("nothing to do");
+        assertThat(chunks("adminState")).hasSize(3).containsOnly("IN_USE");
+    }
+
+    @Test
+    void shouldNotCountWhatALostChunkHeld() {
+        script("""
+                {"command":"diskGone","incarnation":1,"ip":"10.0.0.3","port":10201}
+                """);
+
+        assertThat(server.run("chunk", "list").text())
+                .endsWith(
+                        "total: 3 chunks, 1,200 segments, 1.2 TiB allocated of 3 TiB raw, of which 1 TiB lost with 600 segments\n");
     }
 
     @Test
     void shouldKeepANodeThatIsReplacedAndForgetAnEmptyOneAsEver() {
         addChunk(4, 4, 1024);
 
-        assertThat(server.run("node", "replace", "n4", "--yes").out()).contains("awaited at 10.0.0.4");
+        assertThat(server.run("node", "replace", "n4", "--up-to", "4", "--yes").out())
+                .contains("awaited at 10.0.0.4");
 
         assertThat(server.run("node", "remove", "n4", "--yes").text()).isEqualTo("node 4 is forgotten\n");
     }

@@ -3,14 +3,16 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Candidates;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Text;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,14 +57,15 @@ final class ChunkActions {
                 final String verb,
                 final Confirmation confirmation,
                 final DrainOptions options,
-                final UnaryOperator<String> next) {
+                final BiFunction<Fleet, ChunkRow, String> next) {
             final Fleet fleet = Fleet.of(operator);
             final ChunkRow row = FleetSearch.chunk(fleet, chunk);
             final String subject = "chunk " + chunk + " (" + fleet.name(row) + ')';
             final Drain drain = new Drain(operator, terminal(), fleet, List.of(row));
             drain.run(verb + ' ' + subject + '?', confirmation, options);
-            final String done = subject + " is forgotten: its disk may be pulled now"
-                    + next.apply(fleet.nodeName(row.node()) + " (" + row.ip() + ')');
+            // Read anew: the wait may have been long.
+            final String done =
+                    subject + " is forgotten: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
             return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished(subject), drain.json("chunk", chunk));
         }
 
@@ -164,12 +167,23 @@ final class ChunkActions {
 
         @Override
         int act(final BlockingOperator operator) {
-            return drain(
-                    operator,
-                    "Replace",
-                    confirmation,
-                    options,
-                    node -> "; an empty one in its place on " + node + " becomes a new chunk");
+            return drain(operator, "Replace", confirmation, options, Replace::successor);
+        }
+
+        /** The server does not know which disk stands in whose place: if one does, it is likely the node's newest. */
+        private static String successor(final Fleet fleet, final ChunkRow old) {
+            final String running = fleet.chunks().stream()
+                    .filter(chunk -> chunk.node() == old.node()
+                            && chunk.pool() == old.pool()
+                            && chunk.chunk() > old.chunk()
+                            && !Drain.isDead(chunk)
+                            && chunk.adminState() == AdminState.IN_USE)
+                    .max(Comparator.comparingInt(ChunkRow::chunk))
+                    .map(chunk -> "chunk " + chunk.chunk() + " (" + fleet.name(chunk)
+                            + ") joined later and works: if that is not its successor, ")
+                    .orElse("");
+            return "; " + running + "an empty disk in its place on " + fleet.nodeName(old.node()) + " (" + old.ip()
+                    + ") becomes a new chunk";
         }
     }
 
@@ -192,7 +206,7 @@ final class ChunkActions {
         @Override
         int act(final BlockingOperator operator) {
             if (waits) {
-                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force), _ -> "");
+                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force), (_, _) -> "");
             }
             final Removal removal = Removal.of(operator, chunk());
             warnOf(PoolWithout.warnings(operator, chunk()));

@@ -8,6 +8,7 @@ import io.stowage.tools.output.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** How many segments chunks hold, and how evenly they are filled. */
@@ -43,11 +44,25 @@ final class ChunkLoads {
                 - PPM * pool.capacityAllocated() / pool.capacityBytes()));
     }
 
-    /** As in {@code 3 chunks, 12 segments, 3 GiB allocated of 3 TiB raw}. */
+    /** As in {@code 3 chunks, 12 segments, 3 GiB allocated of 3 TiB raw}. What lost chunks held is not there, as in every figure of a fill. */
     String total(final List<ChunkRow> chunks) {
-        final Usage all = chunks.stream().map(Usage::of).reduce(Usage.NONE, Usage::plus);
-        return Text.count(chunks.size(), "chunk") + ", "
-                + Text.count(chunks.stream().mapToLong(this::segments).sum(), "segment") + ", "
-                + Text.bytes(all.capacityAllocated()) + " allocated of " + Text.bytes(all.capacityBytes()) + " raw";
+        final Map<Boolean, List<ChunkRow>> byLoss =
+                chunks.stream().collect(Collectors.partitioningBy(chunk -> chunk.health() == Health.LOST));
+        final List<ChunkRow> there = byLoss.getOrDefault(false, List.of());
+        final List<ChunkRow> lost = byLoss.getOrDefault(true, List.of());
+        return Text.count(chunks.size(), "chunk") + ", " + segments(there) + ", "
+                + bytes(there, ChunkRow::capacityAllocated) + " allocated of " + bytes(chunks, ChunkRow::capacityBytes)
+                + " raw"
+                + (lost.isEmpty()
+                        ? ""
+                        : ", of which " + bytes(lost, ChunkRow::capacityBytes) + " lost with " + segments(lost));
+    }
+
+    private String segments(final List<ChunkRow> chunks) {
+        return Text.count(chunks.stream().mapToLong(this::segments).sum(), "segment");
+    }
+
+    private static String bytes(final List<ChunkRow> chunks, final ToLongFunction<ChunkRow> which) {
+        return Text.bytes(chunks.stream().mapToLong(which).sum());
     }
 }

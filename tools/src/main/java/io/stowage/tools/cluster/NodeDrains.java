@@ -9,8 +9,10 @@ import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Confirmation;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Taking a node's chunks out of the cluster. */
@@ -93,13 +95,19 @@ final class NodeDrains {
                     "Replace a machine: wait until its chunks are emptied or rebuilt, and forget them. The node keeps"
                             + " its id, name and place for the new machine at the same address.")
     static final class Replace extends OneNode {
+        @Option(
+                names = "--up-to",
+                paramLabel = "CHUNK",
+                description =
+                        "Id of the old machine's newest chunk; later ones stay. Needed where that machine still works.")
+        private @Nullable Integer upTo;
+
         @Override
         int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
             final int id = node.node();
-            final List<ChunkRow> old = ofOldMachine(chunks);
+            final List<ChunkRow> old = ofOldMachine(chunks, fleet.nodeName(id));
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
-            final String kept =
-                    "what works and joined later is taken for the new machine, and stays: " + Drain.names(staying);
+            final String kept = "what joined later is taken for the new machine, and stays: " + Drain.names(staying);
             final Drain drain = drain(
                     operator,
                     fleet,
@@ -110,18 +118,39 @@ final class NodeDrains {
                     ? "node " + id
                             + " has no chunks any more: the old machine may be switched off now, and the new one is"
                             + " awaited at " + node.dataIp() + ", with empty disks"
-                    : "node " + id + " is rid of its dead chunks; " + kept;
+                    : "node " + id + " is rid of its old chunks; " + kept;
             return tell(
                     drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id), drain.json("node", id));
         }
 
-        /** A dead machine's successor may be there already: then its chunks work, and are younger than all dead ones. */
-        private static List<ChunkRow> ofOldMachine(final List<ChunkRow> chunks) {
-            final List<ChunkRow> dead = chunks.stream().takeWhile(Drain::isDead).toList();
-            final boolean isRestNew = chunks.stream()
-                    .skip(dead.size())
-                    .allMatch(chunk -> !Drain.isDead(chunk) && chunk.adminState() == AdminState.IN_USE);
-            return !dead.isEmpty() && isRestNew ? dead : chunks;
+        /**
+         * Nothing tells a working machine from its successor, and a command may be run twice: so chunks that work and are in use go only where the operator
+         * names them. Ids are never given again, which makes the same command harmless after its end.
+         */
+        private List<ChunkRow> ofOldMachine(final List<ChunkRow> chunks, final String name) {
+            if (chunks.isEmpty()) {
+                return chunks;
+            }
+            final Integer last = upTo;
+            final List<ChunkRow> old = chunks.stream()
+                    .takeWhile(chunk -> last == null ? isGoing(chunk) : chunk.chunk() <= last)
+                    .toList();
+            final String all = "stowage node replace " + name + " --up-to "
+                    + chunks.getLast().chunk();
+            if (last == null && chunks.stream().skip(old.size()).anyMatch(Replace::isGoing)) {
+                throw new ToolException("nothing was done: " + name + " has " + Drain.names(chunks)
+                        + ", of which some work. To empty all: '" + all + "'; for one disk: 'stowage chunk replace'");
+            }
+            if (old.isEmpty()) {
+                throw new ToolException("nothing to do: " + name + " has only " + Drain.names(chunks)
+                        + (last == null ? ", working and in use" : ", newer than chunk " + last)
+                        + ". To empty this machine: '" + all + "'");
+            }
+            return old;
+        }
+
+        private static boolean isGoing(final ChunkRow chunk) {
+            return Drain.isDead(chunk) || chunk.adminState() != AdminState.IN_USE;
         }
     }
 }
