@@ -75,7 +75,8 @@ class ClusterCommandsTest {
         assertThat(headroom.get("losableRacks").intValue()).isEqualTo(2);
         assertThat(headroom.get("losableZones").intValue()).isZero();
         assertThat(server.run("status").text())
-                .contains("loss      nothing is stored yet\n", "          new data may still take 2.8 TiB\n");
+                .contains("loss      nothing is stored yet\n", "          new data may still take 2.8 TiB\n")
+                .containsIgnoringWhitespaces("changed lately (no fault: only new capabilities");
 
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
@@ -457,7 +458,7 @@ class ClusterCommandsTest {
         server.run("node", "maintenance", "n3", "on").text();
 
         final String usable = "1.7 of 1.9 TiB usable, 90.5 %";
-        final String raw = "3 TiB raw, of which 1 TiB in maintenance, 102 GiB in reserve or stranded";
+        final String raw = "3 TiB raw, of which 1 TiB in maintenance, 103 GiB in reserve or stranded";
         assertThat(server.run("health", "detail").text()).contains(usable + "; " + raw);
         assertThat(server.run("top").text()).contains(usable, raw);
         assertThat(server.run("status").text()).containsIgnoringWhitespaces(usable + raw);

@@ -39,6 +39,7 @@ public final class HeadroomMeasure {
     private final PoolTable pools;
     private final ExtentWidthTable widths;
     private final UsableCapacity usableRoom;
+    private final UsableCapacity wholeRoom;
     private final UsableRoom room;
     private final long[] sizes;
     private final long[] sorted;
@@ -100,6 +101,7 @@ public final class HeadroomMeasure {
         sorted = new long[chunks.capacity()];
         isLost = new boolean[chunks.capacity()];
         usableRoom = new UsableCapacity(order, this::newRoomAt);
+        wholeRoom = new UsableCapacity(order, this::wholeRoomAt);
         room = new UsableRoom(order, this::newRoomAt, chunks.capacity());
     }
 
@@ -121,8 +123,21 @@ public final class HeadroomMeasure {
         final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, paired);
         newBytes = isFormer || left >= Math.min(width, USUAL_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
         keptBytes = paired - newBytes;
+        if (!isFormer && newBytes > 0) {
+            leaveOutPieces(pool, tier, width);
+        }
         room.measure(pool, tier, RebuildHeadroom.nodesApart(config), config.value(Setting.EXTENT_BYTES));
         room.findStranded(Math.max(2, widest));
+    }
+
+    /** What a chunk has left over holds no extent, whatever such pieces add up to. Where that ends new data first, nothing is kept for a rebuild's sake. */
+    private void leaveOutPieces(final int pool, final int tier, final int width) {
+        final long whole =
+                wholeRoom.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
+        if (whole < newBytes) {
+            newBytes = whole;
+            keptBytes = 0;
+        }
     }
 
     /** Width of the widest extents in use that can be placed now; 0: none can. */
@@ -167,6 +182,11 @@ public final class HeadroomMeasure {
 
     private long newRoomAt(final int position, final int tier) {
         return room(order.chunk(position), tier, false);
+    }
+
+    private long wholeRoomAt(final int position, final int tier) {
+        final long bytes = newRoomAt(position, tier);
+        return bytes - bytes % config.value(Setting.EXTENT_BYTES);
     }
 
     /** What a chunk may hold of data that is rebuilt: one that takes nothing new keeps what it has, and a lost one has nothing. */

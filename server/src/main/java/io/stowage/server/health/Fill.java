@@ -94,7 +94,7 @@ public record Fill(
         return lostBytes + maintenanceBytes + outOfUseBytes > usedBytes;
     }
 
-    /** The rest of the raw capacity: the reserve of each chunk, and free room that has no partners on other nodes. */
+    /** The rest of the raw capacity: the reserve of each chunk, and free room that has no partners on other nodes or is less than an extent. */
     public long reserveBytes() {
         return Math.max(0, rawBytes - usableBytes - lostBytes - maintenanceBytes - outOfUseBytes - keptBytes);
     }

@@ -87,7 +87,9 @@ public final class Status extends ListCommand {
         lines.add("chunks    " + chunks(s, maintained));
         lines.add("topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
                 + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
-                + (s.topologyStable() ? "" : "; not stable yet: it changed less than TOPOLOGY_STABLE_MS ago"));
+                + (s.topologyStable()
+                        ? ""
+                        : "; changed lately (no fault: only new capabilities of daemons wait for it to settle)"));
         lines.add("clients   " + Text.count(s.ems(), "extent manager"));
         addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
         if (s.performanceBytes() > 0) {
