@@ -101,6 +101,8 @@
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
       <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
       <validValue name="NODE_NEEDED" description="A node has a poor network, and is not isolated because it cannot be spared">4</validValue>
+      <validValue name="STATE_RESTORED" description="The state is from a backup or copy, and not all have spoken since; expected: chunks whose last keepalive is not after this time, ms, were not heard; found: extent managers that have not reported">5</validValue>
+      <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; told as far as the reply has room">6</validValue>
       <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set where it stands alone; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
       <validValue name="NO_SECRETS" description="The host has no secrets, and its machine several users. Found: how many">9</validValue>

@@ -236,6 +236,7 @@ final class CommandDispatcher {
                 if (tables.cluster.level() >= RulesLevel.V0_3) {
                     clusterCommands.raiseChunkIds(command);
                     places.doubtAll(command);
+                    readiness.onRestore(command);
                 }
             }
             default -> refuseTemplate(command, templateId);

@@ -28,6 +28,12 @@ class RestoreTest {
         final String cluster;
         try (TestServer server = TestServer.launch(backup).fill()) {
             cluster = server.clusterId();
+            script(server, """
+                    {"command":"connectEm","em":7,"incarnation":1}
+                    {"command":"reportSpace","em":7,"version":1,"rows":[]}
+                    {"command":"connectEm","em":8,"incarnation":1}
+                    """);
+            assertThat(health(server)).doesNotContain("STATE_RESTORED");
             assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("is in use: stop the server");
         }
         Files.writeString(backup.resolve("stowage.conf"), "server.endpoint = \"localhost:6001\"\n");
@@ -49,7 +55,44 @@ class RestoreTest {
                             .get("chunk")
                             .intValue())
                     .isGreaterThan(100);
+            requireToldUntilAllHaveSpoken(server);
         }
+    }
+
+    /** Extent manager 8 has never reported, as that of 'stowage alloc': nobody waits for it. */
+    private static void requireToldUntilAllHaveSpoken(final TestServer server) {
+        assertThat(health(server))
+                .contains("WARN STATE_RESTORED", "1 extent manager has not reported and 3 chunks were not heard")
+                .contains("extent manager 7", "chunk 2 (n2:10201)")
+                .doesNotContain("extent manager 8");
+
+        script(server, """
+                {"command":"reportSpace","em":7,"incarnation":1,"version":2,"rows":[\
+                {"chunk":4,"tier":"CAPACITY","provision":"THICK","segments":1,"bytes":4096}]}
+                """);
+        assertThat(health(server)).contains("extent manager 7: has segments on chunk 4, which joined after the backup");
+
+        script(server, """
+                {"command":"reportSpace","em":7,"incarnation":1,"version":3,"rows":[]}
+                """);
+        assertThat(health(server)).contains("since then 3 chunks were not heard");
+
+        for (int chunk = 1; chunk <= 3; chunk++) {
+            script(server, """
+                    {"command":"keepAlive","chunk":%d,"incarnation":1,"fence":"none",\
+                    "tiers":{"CAPACITY":{"total":1099511627776}}}
+                    {"expect":{"result":"OK"}}
+                    """.formatted(chunk));
+        }
+        assertThat(health(server)).doesNotContain("STATE_RESTORED");
+    }
+
+    private static String health(final TestServer server) {
+        return server.run("health", "detail", "--connect", "ipc").out();
+    }
+
+    private static void script(final TestServer server, final String lines) {
+        server.answering(lines, "scenario", "-", "--connect", "ipc").text();
     }
 
     private static List<String> files(final Path folder) throws IOException {

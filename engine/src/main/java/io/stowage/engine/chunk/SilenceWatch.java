@@ -63,6 +63,7 @@ public final class SilenceWatch {
             if (passedMs < 0) {
                 // What was a minute ago is a minute ago still.
                 cluster.moveTopologyChange(passedMs);
+                cluster.moveRestore(passedMs);
                 chunks.moveKeepAlives(passedMs);
                 ems.moveTimes(passedMs);
             }

@@ -1,5 +1,6 @@
 package io.stowage.engine.query;
 
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
@@ -7,6 +8,7 @@ import io.stowage.codecs.TroublesReplyEncoder;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Tables;
@@ -22,6 +24,7 @@ final class TroubleQueries {
 
     private final Replies replies;
     private final Troubles troubles;
+    private final ClusterTable cluster;
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
@@ -31,6 +34,7 @@ final class TroubleQueries {
 
     TroubleQueries(final Tables tables, final Replies replies) {
         troubles = tables.troubles;
+        cluster = tables.cluster;
         nodes = tables.nodes;
         chunks = tables.chunks;
         ems = tables.ems;
@@ -44,6 +48,9 @@ final class TroubleQueries {
     void troubles(final CommandContext query) {
         ofHost.clear();
         host.accept(ofHost);
+        if (cluster.restoredAtMs() != 0) {
+            addRestore(ofHost);
+        }
         int count = ofHost.count();
         for (int i = 0; i < troubles.count(); i++) {
             count += lasts(troubles.get(i), query.timestampMs()) ? 1 : 0;
@@ -61,6 +68,34 @@ final class TroubleQueries {
             put(ofHost.get(i), rows);
         }
         replies.send(query, reply.encodedLength());
+    }
+
+    /** Read from the tables: those who have not spoken since a restore cannot keep telling it. */
+    private void addRestore(final Troubles told) {
+        int outdated = 0;
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em) && ems.isOutdated(em)) {
+                outdated++;
+                if (told.count() < Troubles.CAPACITY - 1) {
+                    told.add(TroubleKind.REPORT_OUTDATED, ems.id(em));
+                }
+            }
+        }
+        if (outdated > 0 || isAnyChunkUnheard()) {
+            final Trouble restore = told.add(TroubleKind.STATE_RESTORED, 0);
+            restore.expected = cluster.restoredAtMs();
+            restore.found = outdated;
+        }
+    }
+
+    private boolean isAnyChunkUnheard() {
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            final long heardMs = chunks.isUsed(chunk) ? chunks.lastKeepAliveMs(chunk) : 0;
+            if (heardMs != 0 && heardMs <= cluster.restoredAtMs() && chunks.health(chunk) != Health.LOST.value()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void put(final Trouble trouble, final TroublesReplyEncoder.RowsEncoder rows) {

@@ -52,6 +52,17 @@ public final class Readiness {
         replies.send(command, ResultCode.OK);
     }
 
+    /** An older copy of the state was put back. Space is promised on, but operators are told who has not spoken since. */
+    public void onRestore(final CommandContext command) {
+        cluster.restoredAtMs(command.timestampMs());
+        for (int em = 0; em < ems.highWater(); em++) {
+            // One that has only reserved, as that of 'stowage alloc', may never report.
+            if (ems.isUsed(em) && ems.lastVersion(em) != 0) {
+                ems.outdated(em, true);
+            }
+        }
+    }
+
     /** An extent manager connected for the first time: where others still owe a report, it may hold space too. */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
@@ -66,6 +77,7 @@ public final class Readiness {
 
     /** An extent manager has reported, or goes. */
     public void settled(final int em) {
+        ems.outdated(em, false);
         if (ems.owesReport(em)) {
             ems.owesReport(em, false);
             cluster.addReportsOwed(-1);

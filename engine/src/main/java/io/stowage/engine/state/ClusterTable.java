@@ -22,6 +22,7 @@ import io.stowage.engine.table.TableMemory;
  *                                216 held capabilities    224 enabled ones of extent managers    232 held ones of these
  *                                240 how long a reposition takes, ms, times 16
  *  from level 3 on:              248 chunks removed so far    256 ids of the last 256 of them
+ *                               1280 when the state was last restored from a copy; 0: never
  * </pre>
  *
  * All times are milliseconds of the log's clock, all sums bytes.
@@ -68,11 +69,12 @@ public final class ClusterTable extends RowTable {
     private static final int REMOVALS = REPOSITION_MS + Long.BYTES;
     private static final int REMOVED_IDS = REMOVALS + Long.BYTES;
     private static final int KEPT_REMOVED_IDS = 256;
+    private static final int RESTORED_AT = REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES;
 
     /** A reposition counts as one of so many in the mean. */
     private static final int MEAN_OF = 16;
 
-    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES};
+    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, RESTORED_AT + Long.BYTES};
 
     private final int row;
 
@@ -183,6 +185,20 @@ public final class ClusterTable extends RowTable {
     public void raiseChunkIds(final int chunkId) {
         final int next = buffer.getInt(row + NEXT_CHUNK_ID);
         newChunkIdsFrom(Integer.compareUnsigned(chunkId, next) > 0 ? chunkId : next + Limits.MAX_CHUNKS);
+    }
+
+    /** What was last heard at this time or before is from a copy of the state; 0: it was never restored. */
+    public long restoredAtMs() {
+        return buffer.getLong(row + RESTORED_AT);
+    }
+
+    public void restoredAtMs(final long timestampMs) {
+        buffer.putLong(row + RESTORED_AT, timestampMs);
+    }
+
+    /** Moves the time of the restore along with the log's clock. */
+    public void moveRestore(final long byMs) {
+        moveTime(RESTORED_AT, byMs);
     }
 
     /** Whether an id may be that of a chunk from before the state was started afresh: true if this state has never given it. */

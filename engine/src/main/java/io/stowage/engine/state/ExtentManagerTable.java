@@ -10,7 +10,7 @@ import io.stowage.engine.table.TableMemory;
  *
  * <pre>
  *    0 first space row + 1 (in a free row: the next free one + 1)         4 id: 0 in a free row
- *    8 space rows       12 owes a report (1) or not (0)
+ *    8 space rows       12 owes a report u8 | its report is from before a restore u8
  *   16 incarnation      24 last version                32 last seen, ms  40 capabilities
  *   48 reported bytes   56 pending bytes               64 newest session
  *   72 + slot * 48: version (0: free; negative: of an incarnation before), since ms, bytes, rx bytes, segments | rows, first reservation + 1
@@ -24,6 +24,7 @@ public final class ExtentManagerTable extends RowTable {
     private static final int ID = FIRST_SPACE_ROW + Integer.BYTES;
     private static final int SPACE_ROWS = ID + Integer.BYTES;
     private static final int OWES_REPORT = SPACE_ROWS + Integer.BYTES;
+    private static final int OUTDATED = OWES_REPORT + Byte.BYTES;
     private static final int INCARNATION = OWES_REPORT + Integer.BYTES;
     private static final int LAST_VERSION = INCARNATION + Long.BYTES;
     private static final int LAST_SEEN = LAST_VERSION + Long.BYTES;
@@ -246,11 +247,20 @@ public final class ExtentManagerTable extends RowTable {
      * @return false once it has, or where there was no such start.
      */
     public boolean owesReport(final int row) {
-        return buffer.getInt(offset(row) + OWES_REPORT) != 0;
+        return buffer.getByte(offset(row) + OWES_REPORT) != 0;
     }
 
     public void owesReport(final int row, final boolean owes) {
-        buffer.putInt(offset(row) + OWES_REPORT, owes ? 1 : 0);
+        buffer.putByte(offset(row) + OWES_REPORT, (byte) (owes ? 1 : 0));
+    }
+
+    /** Whether its newest report is the one in the copy that the state was restored from. No decision reads it. */
+    public boolean isOutdated(final int row) {
+        return buffer.getByte(offset(row) + OUTDATED) != 0;
+    }
+
+    public void outdated(final int row, final boolean isOutdated) {
+        buffer.putByte(offset(row) + OUTDATED, (byte) (isOutdated ? 1 : 0));
     }
 
     public long session(final int row) {

@@ -48,6 +48,7 @@ public record Diagnosis(List<Finding> findings) {
                             + " apart",
                     List.of()));
         }
+        RestoreFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
@@ -291,7 +292,7 @@ public record Diagnosis(List<Finding> findings) {
                                 "takes "
                                         + (row.newBytes() == 0 ? "no" : "only " + Figures.bytes(row.newBytes()) + " of")
                                         + " new data",
-                                fill.text()));
+                                fill.text() + (row.newBytes() + row.keptBytes() == 0 ? "; " + noRoom(seen) : "")));
             }
             final @Nullable WorstLoss loss = WorstLoss.of(row, seen.losses(), seen.fleet());
             if (loss == null && !PoolRoom.isLosable(row)) {
@@ -319,11 +320,7 @@ public record Diagnosis(List<Finding> findings) {
             if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {
                 continue;
             }
-            final InBrief pool = InBrief.of(
-                    row,
-                    "takes no new data",
-                    "too few nodes have room for an extent of "
-                            + Figures.bytes(seen.extent().bytes()));
+            final InBrief pool = InBrief.of(row, "takes no new data", noRoom(seen));
             final Predicate<InBrief> isSame =
                     other -> other.pool().name().equals(pool.pool().name());
             if (full.stream().noneMatch(isSame)) {
@@ -331,6 +328,11 @@ public record Diagnosis(List<Finding> findings) {
                 full.add(pool);
             }
         }
+    }
+
+    private static String noRoom(final Observation seen) {
+        return "too few nodes have room for an extent of "
+                + Figures.bytes(seen.extent().bytes());
     }
 
     private static void addPools(

@@ -53,6 +53,11 @@ public enum HealthCode {
             "The state was started afresh, and nothing is placed before all extent managers have reported.",
             "start those that do not run. 'stowage em remove EM' is for one that is gone for good: its segments stop counting",
             Level.ERROR),
+    /** After a start from a backup or copy. */
+    STATE_RESTORED(
+            "The state is from a backup or copy, and extent managers have not reported since, or chunks that are not LOST were not heard. What was stored since the backup is not counted yet, and its room may be promised again.",
+            "start those that do not run, also those that joined after the backup, and see that they have this server's address and secrets. Repeat what was changed of settings, pools and nodes since; remove again what was removed, by 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
+            Level.WARN),
     /** Nothing can be placed. */
     NO_CHUNK_USABLE(
             "No chunk takes new data: none is healthy, in use and not isolated.",

@@ -1,0 +1,63 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.TroubleKind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A state from a backup or copy, while some of what it says was not told again. */
+final class RestoreFindings {
+    private RestoreFindings() {}
+
+    static void add(final List<Finding> findings, final Observation seen) {
+        for (final TroubleRow trouble : seen.troubles()) {
+            if (trouble.kind() == TroubleKind.STATE_RESTORED) {
+                add(findings, seen, trouble.expected(), trouble.found());
+            }
+        }
+    }
+
+    private static void add(
+            final List<Finding> findings, final Observation seen, final long restoredAtMs, final long ems) {
+        // Lost ones are not waited for, and have a finding of their own.
+        final List<ChunkRow> chunks = seen.fleet()
+                .chunks(chunk -> chunk.lastKeepAliveMs() != 0
+                        && chunk.lastKeepAliveMs() <= restoredAtMs
+                        && chunk.health() != Health.LOST);
+        final List<String> open = new ArrayList<>();
+        if (ems > 0) {
+            open.add(Figures.count(ems, "extent manager") + (ems == 1 ? " has" : " have") + " not reported");
+        }
+        if (!chunks.isEmpty()) {
+            open.add(Figures.count(chunks.size(), "chunk") + (chunks.size() == 1 ? " was" : " were") + " not heard");
+        }
+        if (open.isEmpty()) {
+            return;
+        }
+        final List<Concern> concerns = new ArrayList<>();
+        seen.troubles().stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_OUTDATED)
+                .forEach(em -> concerns.add(new Concern("extent manager", em.subject(), "", why(seen, em.subject()))));
+        chunks.forEach(chunk ->
+                concerns.add(Concern.of("chunk", chunk.chunk(), seen.fleet().name(chunk))));
+        findings.add(Finding.of(
+                HealthCode.STATE_RESTORED,
+                "the state is from a backup or copy, and since then " + String.join(" and ", open),
+                concerns));
+    }
+
+    /** A chunk that the state does not know shows only in the reports that name it. */
+    private static String why(final Observation seen, final int em) {
+        return seen.troubles().stream()
+                .filter(report -> report.kind() == TroubleKind.REPORT_REFUSED
+                        && report.subject() == em
+                        && report.reason() == Reason.UNKNOWN_CHUNK_IN_ROW)
+                .map(report -> "has segments on chunk " + Integer.toUnsignedString((int) report.found())
+                        + ", which joined after the backup or is not known: start its daemon")
+                .findFirst()
+                .orElse("");
+    }
+}
