@@ -79,6 +79,11 @@ final class ClusterLoad implements AutoCloseable {
         return load.longestGapNs();
     }
 
+    /** Waits until all chunks are heard; gives back the longest time that one was not, since the last call. */
+    long awaitChunks() {
+        return clients.awaitKeepAlives();
+    }
+
     /** Takes the last answers, and compares the ledger with what the cluster says; the session is over. */
     void reconcile() {
         load.drain();

@@ -104,6 +104,9 @@ final class MemberUpgrade {
 
     private long restart(final int member, final Program program, final String name, final ClusterLoad load) {
         final boolean leads = members.awaitLeader() == member;
+        // The chunks keep alive on this thread, which has waited for commands: on a busy machine they count as silent
+        // by now.
+        load.awaitChunks();
         // Its session must be open: before its first answer no time is taken.
         load.answers(SOME);
         final int before = load.acknowledged();
@@ -115,7 +118,8 @@ final class MemberUpgrade {
         final long gapNs = load.longestGapNs();
         progress.accept("member " + member + (leads ? ", which led," : "") + " was started again by " + name + ": "
                 + (load.acknowledged() - before) + " requests acknowledged meanwhile, at most "
-                + TimeUnit.NANOSECONDS.toMillis(gapNs) + " ms without an answer");
+                + TimeUnit.NANOSECONDS.toMillis(gapNs) + " ms without an answer, and for a chunk "
+                + TimeUnit.NANOSECONDS.toMillis(load.awaitChunks()) + " ms");
         load.reconcileAndGoOn();
         return gapNs;
     }

@@ -149,8 +149,10 @@ final class ReservationLoad implements AutoCloseable {
             final List<Integer> chunks = new ArrayList<>();
             for (final var items = reply.items(); items.hasNext(); ) {
                 items.next();
-                requireOk(items.result(), Reason.NONE);
-                items.funnel();
+                if (items.result() != ResultCode.OK) {
+                    throw new AssertionError(
+                            "refused: " + items.result() + ' ' + items.reason() + ", chunks left: " + items.funnel());
+                }
                 for (final var chunk = items.chunks(); chunk.hasNext(); ) {
                     chunks.add((int) chunk.next().chunk());
                 }
