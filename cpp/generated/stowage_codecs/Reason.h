@@ -110,6 +110,10 @@ public:
         OVERSUBSCRIBED = static_cast<std::uint16_t>(78),
         CHUNKS_UNUSABLE = static_cast<std::uint16_t>(79),
         TOO_FEW_DOMAINS = static_cast<std::uint16_t>(80),
+        MOVE_UPHILL = static_cast<std::uint16_t>(81),
+        MOVE_LOWERS_SPREAD = static_cast<std::uint16_t>(82),
+        SIBLINGS_IN_THE_WAY = static_cast<std::uint16_t>(83),
+        NOTHING_TO_BALANCE = static_cast<std::uint16_t>(84),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -198,6 +202,10 @@ public:
             case static_cast<std::uint16_t>(78): return OVERSUBSCRIBED;
             case static_cast<std::uint16_t>(79): return CHUNKS_UNUSABLE;
             case static_cast<std::uint16_t>(80): return TOO_FEW_DOMAINS;
+            case static_cast<std::uint16_t>(81): return MOVE_UPHILL;
+            case static_cast<std::uint16_t>(82): return MOVE_LOWERS_SPREAD;
+            case static_cast<std::uint16_t>(83): return SIBLINGS_IN_THE_WAY;
+            case static_cast<std::uint16_t>(84): return NOTHING_TO_BALANCE;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -288,6 +296,10 @@ public:
             case OVERSUBSCRIBED: return "OVERSUBSCRIBED";
             case CHUNKS_UNUSABLE: return "CHUNKS_UNUSABLE";
             case TOO_FEW_DOMAINS: return "TOO_FEW_DOMAINS";
+            case MOVE_UPHILL: return "MOVE_UPHILL";
+            case MOVE_LOWERS_SPREAD: return "MOVE_LOWERS_SPREAD";
+            case SIBLINGS_IN_THE_WAY: return "SIBLINGS_IN_THE_WAY";
+            case NOTHING_TO_BALANCE: return "NOTHING_TO_BALANCE";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }

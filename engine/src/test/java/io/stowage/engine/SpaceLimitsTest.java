@@ -101,6 +101,7 @@ class SpaceLimitsTest {
 
     @Test
     void shouldHoldNominalBytesOfEveryKindToTheOversubscription() {
+        fixture.setConfig(ConfigKey.BALANCE_START_PPM, 1_000_000); // lets its moves go uphill
         fixture.setConfig(ConfigKey.THIN_WATERMARK_PPM, 1_000_000);
         fixture.setConfig(ConfigKey.HEADROOM_NEW_PPM, 0);
         fixture.setConfig(ConfigKey.OVERSUBSCRIPTION_PPM, 1_000_000);

@@ -83,7 +83,7 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /** Step 3: the largest domain without a segment of the extent; of these, where the domain around it has the fewest. */
-    private List<Chunk> spread(final List<Chunk> chunks) {
+    List<Chunk> spread(final List<Chunk> chunks) {
         for (final Level level : List.of(Level.ZONE, Level.RACK, Level.BRICK, Level.NODE, Level.CHUNK)) {
             final List<Chunk> unused = those(chunks, chunk -> segmentsBeside(chunk, level) == 0);
             if (!unused.isEmpty()) {

@@ -10,7 +10,8 @@
  *   <li>{@link io.stowage.model.placement.LoadRules#lighterFirst}: of a few candidates, drawn by their capacity, the less loaded.
  * </ol>
  *
- * <p>Beside these, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the whole pool.
+ * <p>Beside these, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the whole pool, and
+ * {@link io.stowage.model.placement.MoveRules} takes the place of steps 2 to 4 for a segment that is moved.
  *
  * <p>{@code io.stowage.engine.placement} comes to the same result without a look at all chunks. {@code EveryStepTest},
  * {@code PlacementPropertyTest} and the simulator hold it to these rules. They use nothing of the engine, nor the engine of them.

@@ -31,6 +31,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,6 +48,7 @@ final class GrantCheck {
     private final WidthModel widths;
     private final TouchedChunks touched;
     private final SlotModel slots = new SlotModel();
+    private final MoveCheck moves = new MoveCheck(slots);
     private long grants;
     private long refusals;
 
@@ -127,7 +129,7 @@ final class GrantCheck {
             final Request asked = wanted.request(bytes, zone == null ? 0 : topology.zone(zone));
             for (int i = 0; i < locations.size(); i += wanted.segments()) {
                 final List<Integer> extent = locations.subList(i, i + wanted.segments());
-                onExtent(em, version, wanted, asked, extent, chunks);
+                onExtent(em, version, wanted, asked, extent, chunks, false);
             }
             if (!locations.isEmpty() && wanted.leavesHeadroom()) {
                 widths.granted(em, version, wanted.pool(), wanted.anywhere().tier(), wanted.afterwards());
@@ -166,18 +168,28 @@ final class GrantCheck {
             SourceCheck.check(wanted, recovers, replaced, result, reason, ranked, chunks);
             switch (result) {
                 case OK -> {
-                    onExtent(em, version, wanted, asked, List.of(destination), chunks);
+                    if (!recovers) {
+                        moves.granted(cluster(chunks), asked, replaced, destination);
+                    }
+                    onExtent(em, version, wanted, asked, List.of(destination), chunks, !recovers);
                     final int read = Math.max(1, wanted.dataShards());
                     final List<Integer> ends = new ArrayList<>(ranked.subList(0, Math.min(read, ranked.size())));
                     ends.add(destination);
+                    if (!recovers) {
+                        moves.requireShare(model.settings(), ends);
+                    }
                     takeSlots(em, version, number, ends);
                 }
-                case NO_SLOT -> requireFull(wanted, chunks);
+                case NO_SLOT -> requireFull(wanted, chunks, recovers ? this::isFull : chunk -> slots.held(chunk) > 0);
                 case LICENCE_EXCEEDED ->
                     throw new InvariantBroken("licence", "expected no refusal for the licence, found one: " + wanted);
                 case NO_SPACE, NO_DOMAIN -> {
                     refusals++;
-                    onRefused(wanted, asked, chunks);
+                    if (reason == Reason.MOVE_UPHILL || reason == Reason.MOVE_LOWERS_SPREAD) {
+                        moves.refused(cluster(chunks), asked, replaced);
+                    } else {
+                        onRefused(wanted, asked, chunks);
+                    }
                 }
                 default -> {}
             }
@@ -199,8 +211,10 @@ final class GrantCheck {
         return slots.held(chunk) >= model.settings().value(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
     }
 
-    private void requireFull(final Wanted wanted, final Map<Integer, EngineView.ChunkRow> chunks) {
-        if (chunks.keySet().stream().noneMatch(this::isFull)) {
+    /** A move also stands back where anything runs and a rebuild waits, and the model does not know who waits. */
+    private static void requireFull(
+            final Wanted wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
+        if (chunks.keySet().stream().noneMatch(isFull)) {
             throw new InvariantBroken("S4", "refused for a slot, and every chunk has free ones: " + wanted);
         }
     }
@@ -211,7 +225,8 @@ final class GrantCheck {
             final Wanted wanted,
             final Request asked,
             final List<Integer> locations,
-            final Map<Integer, EngineView.ChunkRow> chunks) {
+            final Map<Integer, EngineView.ChunkRow> chunks,
+            final boolean isMove) {
         final long bytes = asked.segmentBytes();
         final List<Integer> placed = new ArrayList<>(wanted.existing());
         Cluster cluster = cluster(chunks);
@@ -242,11 +257,12 @@ final class GrantCheck {
             }
             final PreferenceRules preferences = new PreferenceRules(cluster, asked, placed);
             // A copy takes what has a slot.
-            if (preferences.isRenewedInPlace(feasible) && !isFull(wanted.prefer())) {
+            if (!isMove && preferences.isRenewedInPlace(feasible) && !isFull(wanted.prefer())) {
                 if (chunk != wanted.prefer()) {
                     throw granted(chunk, locations, "it could be renewed in its place", wanted);
                 }
-            } else if (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull)) {
+            } else if (!isMove
+                    && (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull))) {
                 new PreferenceCheck(preferences, wanted).check(critical.among(feasible, placed, chosen), chosen);
             }
             model.reserve(em, version, key, wanted.isRx() ? Amount.rx(1, bytes) : Amount.of(1, bytes));

@@ -1,5 +1,6 @@
 package io.stowage.sim.simulation;
 
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationDecoder;
@@ -92,7 +93,7 @@ record Wanted(
                 1,
                 bytes,
                 pool,
-                recovers,
+                recovers || (known != null && known.adminState() == AdminState.REMOVING),
                 false,
                 true,
                 false,

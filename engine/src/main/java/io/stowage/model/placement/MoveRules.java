@@ -1,0 +1,31 @@
+package io.stowage.model.placement;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * Where a segment goes that is moved off a chunk.
+ *
+ * @param request whose existing segments are the siblings, and which prefers no zone.
+ */
+public record MoveRules(Cluster cluster, Request request, Chunk source) {
+    /** Whether the segment meets no more of its siblings on a chunk than now: in its zone, its rack, its brick, and on its node. */
+    public boolean keepsSpread(final Chunk chunk) {
+        return Stream.of(Level.values()).allMatch(level -> met(chunk, level) <= met(source, level));
+    }
+
+    /** Of the chunks that may gain it, those that keep the spread; of these the best by spread; of these the emptiest. */
+    public List<Chunk> best(final List<Chunk> gaining, final ToDoubleFunction<Chunk> fill) {
+        final List<Chunk> spread = new PreferenceRules(cluster, request, request.existing())
+                .spread(gaining.stream().filter(this::keepsSpread).toList());
+        final double least = spread.stream().mapToDouble(fill).min().orElse(0);
+        return spread.stream()
+                .filter(chunk -> fill.applyAsDouble(chunk) == least)
+                .toList();
+    }
+
+    private long met(final Chunk chunk, final Level level) {
+        return cluster.segmentsIn(request.existing(), level, chunk.domain(level));
+    }
+}

@@ -1,0 +1,94 @@
+package io.stowage.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.codecs.EmsQueryEncoder;
+import io.stowage.codecs.EmsReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What is said of a drain before it starts, and while it runs. */
+class DrainTest {
+    private final MoveFixture fleet = new MoveFixture();
+
+    @AfterEach
+    void verifyAndClose() {
+        fleet.close();
+    }
+
+    @Test
+    void shouldJudgeASetAsAWhole() {
+        fleet.chunks(70, "a", "b", "c", "d", "e", "f");
+        fleet.report();
+
+        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.drain(1).fullestAfterPpm()).isCloseTo(840_000, within(1L));
+        assertThat(fleet.drain(1).losableNodes()).isZero();
+        assertThat(fleet.drain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.drain(1, 2).missingBytes()).isEqualTo((420 - 4 * 99) * EngineFixture.EXTENT);
+
+        fleet.remove(2);
+        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.FALSE);
+    }
+
+    @Test
+    void shouldNeedAsManyNodesAsAnExtentHasSegmentsAndTellOfLessSpread() {
+        fleet.chunks(10, "a", "b", "c", "c");
+        fleet.report();
+
+        assertThat(fleet.drain(4).lessSpread()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.drain(1).lessSpread()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.drain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.drain(1, 2).places()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFillTheNewChunkAndStartNoBalanceBesideIt() {
+        fleet.chunks(60, "a", "b", "c", "d");
+        fleet.chunks(0, "e");
+        fleet.report();
+        fleet.remove(1);
+
+        assertThat(fleet.period()).isEmpty();
+        assertThat(fleet.pool().state()).isEqualTo(BalanceState.EVEN);
+        for (int i = 0; i < 60; i++) {
+            assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
+            fleet.moved(1, 5);
+        }
+    }
+
+    @Test
+    void shouldTellProgressAndWhoIsRefused() {
+        fleet.chunks(20, "a", "b", "c", "d");
+        fleet.report();
+        fleet.remove(1);
+        for (int i = 0; i < 10; i++) {
+            fleet.seconds(6);
+            fleet.moved(1, fleet.move(1, 2, 3).destination());
+        }
+        fleet.maintenance(4, true);
+        fleet.move(1, 2, 3);
+        fleet.seconds(3);
+
+        final DrainReplyDecoder.RowsDecoder drain = fleet.drain();
+        assertThat(drain.startBytes()).isEqualTo(20 * EngineFixture.EXTENT);
+        assertThat(drain.leftBytes()).isEqualTo(10 * EngineFixture.EXTENT);
+        assertThat(drain.runningMs()).isEqualTo(63_000);
+        assertThat(drain.idleMs()).isEqualTo(3_000);
+        assertThat(60_000L).isBetween(drain.soonestMs(), drain.latestMs());
+
+        fleet.local.submit(
+                fleet.local.begin(new EmsQueryEncoder(), fleet.operator()).encodedLength());
+        final EmsReplyDecoder.RowsDecoder em =
+                fleet.local.reply(new EmsReplyDecoder()).rows().next();
+        assertThat(em.refusedChunk()).isEqualTo(1);
+        assertThat(em.refusedMs()).isEqualTo(3_000);
+        assertThat(em.refusedResult()).isEqualTo(ResultCode.NO_DOMAIN);
+    }
+}

@@ -1,0 +1,200 @@
+package io.stowage.engine;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DrainQueryEncoder;
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.EmHeartbeatReplyDecoder;
+import io.stowage.codecs.EndRepositionsEncoder;
+import io.stowage.codecs.PauseRebalanceEncoder;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RebalanceQueryEncoder;
+import io.stowage.codecs.RebalanceReplyDecoder;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForRepositionEncoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SlotsFreedDecoder;
+import io.stowage.codecs.TargetsQueryEncoder;
+import io.stowage.codecs.TargetsReplyDecoder;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.engine.EngineFixture.Change;
+import io.stowage.engine.EngineFixture.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.agrona.DirectBuffer;
+
+/** Chunks that are nodes of their own, sizes in segments, and the words of moves. Extent manager 1 holds all unless a test says otherwise. */
+final class MoveFixture extends EngineFixture {
+    static final int EM = 1;
+
+    /** Rows of the last report of extent manager 1. */
+    final Map<Integer, Integer> held = new TreeMap<>();
+
+    /** Ids of the extent managers that were told of free slots. */
+    final List<Integer> told = new ArrayList<>();
+
+    private final Map<Integer, Long> versions = new HashMap<>();
+    private int chunks;
+
+    MoveFixture() {
+        setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
+        setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+        setConfig(ConfigKey.EM_SESSION_TIMEOUT_MS, 100_000);
+        connectEm(EM, 1);
+    }
+
+    @Override
+    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
+        super.onEvent(role, id, buffer, offset, length);
+        if (events.getLast() == SlotsFreedDecoder.TEMPLATE_ID) {
+            told.add(id);
+        }
+    }
+
+    /** Adds chunks of 100 segments, each in the rack that is named; {@link #report()} tells what they hold. */
+    void chunks(final int segments, final String... racks) {
+        for (final String rack : racks) {
+            chunk("z", rack, 100, segments);
+        }
+    }
+
+    int chunk(final String zone, final String rack, final int size, final int segments) {
+        final String ip = "10.0.0." + ++chunks;
+        registerNode(ip, "n" + chunks, zone, rack);
+        registerChunk(ip, 10_000);
+        keepAlive(chunks, 1, -1, size * EXTENT, 0);
+        held.put(chunks, segments);
+        return chunks;
+    }
+
+    void report() {
+        report(EM, Provision.THICK, held);
+    }
+
+    /** A report of extents with three segments. */
+    void report(final int em, final Provision provision, final Map<Integer, Integer> segments) {
+        final Row[] rows = new TreeMap<>(segments)
+                .entrySet().stream()
+                        .filter(row -> row.getValue() > 0)
+                        .map(row -> new Row(row.getKey(), provision, row.getValue(), row.getValue() * EXTENT))
+                        .toArray(Row[]::new);
+        final long version = versions.merge(em, 2L, (old, first) -> old + 1);
+        reportBegin(em, version);
+        reportRows(em, version, rows);
+        local.require(reportEnd(em, version, rows.length, checksum(rows), 1L << 3));
+    }
+
+    /** How a reposition was answered; the destination is 0 where it was refused. */
+    record Answer(ResultCode result, Reason reason, int destination) {}
+
+    Answer move(final int from, final int... siblings) {
+        return ask(EM, RepositionKind.MIGRATE, item -> {}, from, siblings);
+    }
+
+    Answer balance(final int from, final int... siblings) {
+        return ask(EM, RepositionKind.MIGRATE, item -> item.forBalance(BooleanType.TRUE), from, siblings);
+    }
+
+    Answer ask(
+            final int em,
+            final RepositionKind kind,
+            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> more,
+            final int from,
+            final int... siblings) {
+        final ReserveForRepositionWriter request = local.reposition(em(em, 1), versions.getOrDefault(em, 1L), kind);
+        request.takeSlots();
+        more.accept(request.item(0, from).replicas((short) 3));
+        Arrays.stream(siblings).forEach(request::source);
+        local.submit(request.encodedLength());
+        final ReserveForRepositionReplyDecoder.ItemsDecoder item = repositioned();
+        return new Answer(item.result(), item.reason(), (int) item.destination());
+    }
+
+    /** All copies of an extent manager end, and nothing is said of their space. */
+    void endAll(final int em) {
+        final EndRepositionsEncoder end = local.begin(new EndRepositionsEncoder(), em(em, 1));
+        end.endedCount(1).next().first(0).last(Long.MAX_VALUE);
+        local.require(local.submit(end.encodedLength()));
+    }
+
+    /** As the SDK ends a move: the source shrinks at once, and the destination stays reserved until the next report. */
+    void moved(final int from, final int to) {
+        held.merge(from, -1, Integer::sum);
+        held.merge(to, 1, Integer::sum);
+        delta(EM, versions.getOrDefault(EM, 1L), new Change(from, Provision.THICK, -1, -EXTENT, 0, 0));
+        endAll(EM);
+    }
+
+    /** A heartbeat: the segments that should leave each chunk. */
+    Map<Integer, Long> beat(final int em, final boolean takesMoves) {
+        final EmHeartbeatEncoder beat = local.begin(new EmHeartbeatEncoder(), em(em, 1));
+        beat.takesMoves(takesMoves ? BooleanType.TRUE : BooleanType.FALSE).quotasCount(0);
+        beat.unusableCount(0);
+        local.require(local.submit(beat.encodedLength()));
+        final EmHeartbeatReplyDecoder reply = local.reply(new EmHeartbeatReplyDecoder());
+        reply.quotas().forEach(quota -> {});
+        final Map<Integer, Long> moves = new TreeMap<>();
+        reply.moves().forEach(move -> moves.merge((int) move.source(), move.bytes() / EXTENT, Long::sum));
+        return moves;
+    }
+
+    void seconds(final int count) {
+        for (int i = 0; i < count; i++) {
+            tick(1_000);
+        }
+    }
+
+    /** Extent manager 1 takes moves, and a plan is made. */
+    Map<Integer, Long> period() {
+        beat(EM, true);
+        seconds(60);
+        return beat(EM, true);
+    }
+
+    RebalanceReplyDecoder.RowsDecoder pool() {
+        local.submit(local.begin(new RebalanceQueryEncoder(), operator()).encodedLength());
+        return local.reply(new RebalanceReplyDecoder()).rows().next();
+    }
+
+    /** Of each chunk, in the order of their ids; in segments. */
+    List<Double> targets(final ToLongFunction<TargetsReplyDecoder.RowsDecoder> figure) {
+        local.submit(local.begin(new TargetsQueryEncoder(), operator()).pool(1).encodedLength());
+        final Map<Long, Double> figures = new TreeMap<>();
+        local.reply(new TargetsReplyDecoder())
+                .rows()
+                .forEach(row -> figures.put(row.chunk(), Math.round(100.0 * figure.applyAsLong(row) / EXTENT) / 100.0));
+        return List.copyOf(figures.values());
+    }
+
+    List<Double> targets() {
+        return targets(TargetsReplyDecoder.RowsDecoder::targetBytes);
+    }
+
+    DrainReplyDecoder.RowsDecoder drain(final int... set) {
+        final DrainQueryEncoder query = local.begin(new DrainQueryEncoder(), operator());
+        final DrainQueryEncoder.ChunksEncoder named = query.chunksCount(set.length);
+        Arrays.stream(set).forEach(chunk -> named.next().chunk(chunk));
+        local.submit(query.encodedLength());
+        return local.reply(new DrainReplyDecoder()).rows().next();
+    }
+
+    void remove(final int... set) {
+        Arrays.stream(set).forEach(chunk -> local.require(local.removeChunk(operator(), chunk)));
+    }
+
+    void pause(final boolean on) {
+        local.require(local.submit(local.begin(new PauseRebalanceEncoder(), operator())
+                .on(on ? BooleanType.TRUE : BooleanType.FALSE)
+                .encodedLength()));
+    }
+}
