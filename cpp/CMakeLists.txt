@@ -14,10 +14,13 @@ add_library(
   src/frame.cpp
   src/handshake.cpp
   src/ip_address.cpp
+  src/lookup.cpp
   src/secrets_file.cpp
   src/session.cpp
   src/sha256.cpp)
 add_library(Stowage::stowage ALIAS stowage)
+find_package(Threads REQUIRED)
+target_link_libraries(stowage PRIVATE Threads::Threads)
 target_compile_features(stowage PUBLIC cxx_std_17)
 set_target_properties(stowage PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON)
 target_include_directories(stowage PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include>
@@ -51,10 +54,11 @@ if(BUILD_TESTING)
     stowage_test
     test/chunk_client_test.cpp
     test/datagram_seal_test.cpp
+    test/fake_names.cpp
     test/fake_server.cpp
     test/secrets_file_test.cpp
     test/sha256_test.cpp)
-  target_link_libraries(stowage_test PRIVATE stowage)
+  target_link_libraries(stowage_test PRIVATE stowage ${CMAKE_DL_LIBS})
   target_compile_options(stowage_test PRIVATE ${strict})
   find_package(GTest)
   if(GTest_FOUND)

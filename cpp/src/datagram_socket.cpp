@@ -1,7 +1,6 @@
 #include "datagram_socket.hpp"
 
 #include <fcntl.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <unistd.h>
 
@@ -73,28 +72,15 @@ std::vector<Endpoint> Endpoint::parse(const std::string &text) {
     return endpoints;
 }
 
-void Endpoint::resolve(std::vector<SocketAddress> &addresses, std::string &why) const {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_DGRAM;
-    hints.ai_flags = AI_NUMERICSERV;
-    addrinfo *found = nullptr;
-    const int error = getaddrinfo(host.c_str(), port.c_str(), &hints, &found);
-    if (error != 0) {
-        why = "there is no host " + host + " (" + gai_strerror(error) + ")";
-        return;
-    }
-    for (const addrinfo *each = found; each != nullptr; each = each->ai_next) {
-        SocketAddress address;
-        std::memcpy(&address.bytes, each->ai_addr, each->ai_addrlen);
-        address.length = each->ai_addrlen;
-        addresses.push_back(address);
-    }
-    freeaddrinfo(found);
-}
-
 DatagramSocket::Result DatagramSocket::open(const std::vector<SocketAddress> &addresses) {
+    const bool wantsIpv6 =
+        std::any_of(addresses.begin(), addresses.end(), [](auto &each) { return each.bytes.ss_family == AF_INET6; });
+    if (descriptor_ >= 0 && (wasIpv6Wanted_ || !wantsIpv6)) {
+        return Result::Done;
+    }
     close();
-    if (std::any_of(addresses.begin(), addresses.end(), [](auto &each) { return each.bytes.ss_family == AF_INET6; })) {
+    wasIpv6Wanted_ = wantsIpv6;
+    if (wantsIpv6) {
         descriptor_ = ::socket(AF_INET6, SOCK_DGRAM, 0);
     }
     isIpv6_ = descriptor_ >= 0;

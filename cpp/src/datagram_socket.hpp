@@ -25,9 +25,6 @@ struct Endpoint {
     /// Splits one or several, with commas between them.
     static std::vector<Endpoint> parse(const std::string &text);
 
-    /// Adds all addresses that the name leads to; `why` is set where there are none. May ask a name server, and wait for it.
-    void resolve(std::vector<SocketAddress> &addresses, std::string &why) const;
-
     std::string host;
     std::string port;
 };
@@ -47,7 +44,7 @@ public:
     DatagramSocket(const DatagramSocket &) = delete;
     DatagramSocket &operator=(const DatagramSocket &) = delete;
 
-    /// Opens another socket in place of the one that there is, of a family that reaches these addresses.
+    /// Opens a socket of a family that reaches these addresses, unless the one that there is does.
     Result open(const std::vector<SocketAddress> &addresses);
 
     Result sendTo(const SocketAddress &address, const char *datagram, std::size_t length);
@@ -67,6 +64,7 @@ private:
 
     int descriptor_ = -1;
     bool isIpv6_ = false;
+    bool wasIpv6Wanted_ = false;
     int error_ = 0;
 };
 

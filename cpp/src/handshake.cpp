@@ -89,6 +89,7 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
         identity_.clusterLow = event.clusterLow();
     }
     sessionId_ = event.sessionId();
+    schemaVersion_ = event.actingVersion();
     return Heard::Open;
 }
 

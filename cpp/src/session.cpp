@@ -1,8 +1,11 @@
 #include "session.hpp"
 
+#include "lookup.hpp"
+
 #include <stowage_codecs/SessionClose.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace stowage {
 namespace {
@@ -13,6 +16,7 @@ constexpr std::int64_t kLongestPauseNs = 2'000 * kMillisecond;
 constexpr std::int64_t kRepeatNs = 1'000 * kMillisecond;
 constexpr std::int64_t kSilenceNs = 5'000 * kMillisecond;
 constexpr int kLostAfterSent = 3;
+constexpr std::uint64_t kKeepsSessionSinceSchema = 3;
 constexpr int kReceiveLimit = 16;
 constexpr int kHandshakeReceiveLimit = 64;
 
@@ -64,7 +68,9 @@ bool Session::transmit() {
 }
 
 void Session::reopen() {
-    if (state_ == State::Open) {
+    if (state_ == State::Open && handshake_.schemaVersion() >= kKeepsSessionSinceSchema) {
+        listener_.onOpen();
+    } else if (state_ == State::Open) {
         endSession();
         connect();
     }
@@ -79,35 +85,61 @@ void Session::close() {
 }
 
 int Session::connect() {
-    if (addresses_.empty()) {
-        unknownHost_.clear();
-        for (const Endpoint &endpoint : endpoints_) {
-            endpoint.resolve(addresses_, unknownHost_);
-        }
-    }
+    socket_.close();
     handshake_.begin();
     isFollowerHeard_ = false;
     pauseNs_ = kFirstPauseNs;
     stepSinceNs_ = nowNs_;
     state_ = State::Connecting;
-    if (addresses_.empty()) {
-        fail(unknownHost_);
-    } else if (socket_.open(addresses_) != DatagramSocket::Result::Done || !sendConnectRequest()) {
-        failToSend();
-    }
+    findAddresses();
+    ask();
     return 1;
 }
 
-/// To all addresses, less and less often; false where it can be sent to none.
-bool Session::sendConnectRequest() {
+/// Returns whether a name is answered that was awaited.
+bool Session::findAddresses() {
+    const int awaitedBefore = std::exchange(awaitedNames_, 0);
+    addresses_.clear();
+    unknownHost_.clear();
+    for (const Endpoint &endpoint : endpoints_) {
+        const auto answer = lookUp(endpoint);
+        if (!answer) {
+            awaitedNames_++;
+        } else if (answer->addresses.empty()) {
+            unknownHost_ = answer->why;
+        } else {
+            addresses_.insert(addresses_.end(), answer->addresses.begin(), answer->addresses.end());
+        }
+    }
+    return awaitedNames_ < awaitedBefore;
+}
+
+/// Sends the request to all addresses that are known, less and less often.
+void Session::ask() {
+    repeatNs_ = nowNs_ + pauseNs_;
+    if (addresses_.empty()) {
+        if (awaitedNames_ == 0) {
+            fail(unknownHost_);
+        }
+        return;
+    }
+    pauseNs_ = std::min(pauseNs_ * 2, kLongestPauseNs);
+    const bool isFirst = socket_.descriptor() < 0;
+    if (socket_.open(addresses_) != DatagramSocket::Result::Done) {
+        failToSend();
+        return;
+    }
     const std::size_t length = handshake_.encodeConnectRequest(out_, sizeof out_);
     bool isSent = false;
     for (const SocketAddress &address : addresses_) {
         isSent |= socket_.sendTo(address, out_, length) != DatagramSocket::Result::Failed;
     }
-    repeatNs_ = nowNs_ + pauseNs_;
-    pauseNs_ = std::min(pauseNs_ * 2, kLongestPauseNs);
-    return isSent;
+    if (isFirst && !isSent && awaitedNames_ == 0) {
+        failToSend();
+    } else if (isFirst) {
+        // The server has the whole time, however long the name service took.
+        stepSinceNs_ = nowNs_;
+    }
 }
 
 int Session::pollHandshake() {
@@ -115,7 +147,7 @@ int Session::pollHandshake() {
     std::size_t length = 0;
     SocketAddress source;
     const auto isAsked = [&](const SocketAddress &address) { return address.answersFrom(source); };
-    while (state_ == State::Connecting && count < kHandshakeReceiveLimit &&
+    while (state_ == State::Connecting && socket_.descriptor() >= 0 && count < kHandshakeReceiveLimit &&
            socket_.receive(in_, sizeof in_, length, &source) == DatagramSocket::Result::Done) {
         if (std::any_of(addresses_.begin(), addresses_.end(), isAsked)) {
             onHandshakeFrame(Frame(in_, length), source);
@@ -130,14 +162,19 @@ int Session::pollHandshake() {
              (unknownHost_.empty() ? "" : " (" + unknownHost_ + ")"));
         return count + 1;
     }
-    if (nowNs_ - repeatNs_ >= 0) {
-        sendConnectRequest();
+    const bool isDue = nowNs_ - repeatNs_ >= 0;
+    const bool hasNews = (isDue || awaitedNames_ > 0) && findAddresses();
+    if (isDue || hasNews) {
+        ask();
         return count + 1;
     }
     return count;
 }
 
 std::string Session::suspectedCause() const {
+    if (addresses_.empty()) {
+        return "the name service did not answer; check the host name, or use an address";
+    }
     if (handshake_.isChallenged()) {
         return "the server sent its challenge, but no verdict on the proof; check its load, and whether the network "
                "loses datagrams";
@@ -277,8 +314,6 @@ void Session::fail(const std::string &text) {
 /// Each pause is shortened by up to a half at random, so that clients that lost their server together do not all come back at once.
 void Session::backOff() {
     socket_.close();
-    // The server may have moved.
-    addresses_.clear();
     state_ = State::BackingOff;
     notBeforeNs_ = nowNs_ + delayNs_ - std::uniform_int_distribution<std::int64_t>(0, delayNs_ / 2)(random_);
     delayNs_ = std::min<std::int64_t>(delayNs_ * 2, context_.maxReconnectDelay.count());

@@ -46,7 +46,7 @@ public:
     /// Sends what was encoded there; false where that has to be tried again later.
     bool send(std::size_t length);
 
-    /// Ends the session and opens the next at once: the identity has changed.
+    /// The chunk has got its id: goes on in this session where the server allows it, else ends it and opens the next at once.
     void reopen();
 
     void close();
@@ -59,7 +59,8 @@ private:
     int pollHandshake();
     int pollSession();
     bool transmit();
-    bool sendConnectRequest();
+    bool findAddresses();
+    void ask();
     void onHandshakeFrame(const Frame &frame, const SocketAddress &source);
     [[nodiscard]] std::string suspectedCause() const;
     void failToSend();
@@ -85,6 +86,7 @@ private:
 
     std::vector<SocketAddress> addresses_;
     std::string unknownHost_;
+    int awaitedNames_ = 0;
     bool isFollowerHeard_ = false;
     std::int64_t stepSinceNs_ = 0;
     std::int64_t challengedAfterNs_ = 0;

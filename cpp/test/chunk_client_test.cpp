@@ -1,6 +1,7 @@
 #include <stowage/chunk_client.hpp>
 
 #include "check.hpp"
+#include "fake_names.hpp"
 #include "fake_server.hpp"
 
 #include <stowage_codecs/Datagram.h>
@@ -12,6 +13,7 @@
 #include <chrono>
 #include <random>
 #include <stdexcept>
+#include <thread>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -54,6 +56,19 @@ struct Pair {
             }
         }
     }
+
+    /// For what another thread does, which knows nothing of the test's time.
+    template <typename Condition>
+    bool runUntil(Condition isMet) {
+        const auto deadline = std::chrono::steady_clock::now() + 60s;
+        while (!isMet() && std::chrono::steady_clock::now() < deadline) {
+            run(10ms);
+            std::this_thread::yield();
+        }
+        return isMet();
+    }
+
+    [[nodiscard]] std::string port() const { return server.endpoint().substr(server.endpoint().find(':')); }
 
     std::ptrdiff_t heard(std::uint16_t templateId) const {
         return std::count(server.heard.begin(), server.heard.end(), templateId);
@@ -208,7 +223,7 @@ TEST(ChunkClient, TakesAnswersHoweverLateTheyCome) {
         pair.context.server += "," + pair.other->endpoint();
         pair.server.delay = delay;
         // Two handshakes, two registrations and a keepalive.
-        pair.run(7 * delay + 200ms);
+        pair.run(5 * delay + 200ms);
         EXPECT_TRUE(!pair.acks.empty());
         pair.run(30s);
         EXPECT_TRUE(pair.troubles.empty());
@@ -218,7 +233,7 @@ TEST(ChunkClient, TakesAnswersHoweverLateTheyCome) {
 TEST(ChunkClient, TakesAStepWithEachPollOfAThreadThatIsLate) {
     Pair pair;
     pair.pollInterval = 3s;
-    pair.run(7 * 3s + 100ms);
+    pair.run(5 * 3s + 100ms);
     EXPECT_EQ(pair.acks.size(), 1U);
     pair.run(30s);
     EXPECT_TRUE(pair.troubles.empty());
@@ -277,6 +292,62 @@ TEST(ChunkClient, ReachesAnIpv4ServerAmongIpv6Addresses) {
     pair.context.server = "[::ffff:127.0.0.1]" + other.substr(other.find(':')) + "," + pair.server.endpoint();
     pair.run(1s);
     EXPECT_EQ(pair.acks.size(), 1U);
+}
+
+TEST(ChunkClient, ShakesHandsAgainUnderItsIdOnlyWithAServerOfVersion02) {
+    for (const int schemaVersion : {2, 3}) {
+        Pair pair;
+        pair.server.schemaVersion = static_cast<std::uint16_t>(schemaVersion);
+        pair.run(1s);
+
+        EXPECT_EQ(pair.server.connectRequests, schemaVersion == 2 ? 2 : 1);
+        EXPECT_EQ(pair.acks.size(), 1U);
+    }
+}
+
+TEST(ChunkClient, GoesOnWhileTheNameServiceHangsAndSharesItsQuestion) {
+    Pair pair;
+    pair.context.server = "slow.test" + pair.port();
+    ChunkClient second(pair.context);
+    second.poll(pair.now);
+    pair.run(11s);
+    EXPECT_EQ(pair.troubles.size(), 1U);
+    EXPECT_TRUE(pair.troubles[0].find("the name service did not answer") != std::string::npos);
+    EXPECT_TRUE(pair.runUntil([] { return fake_names::questions("slow.test") > 0; }));
+    EXPECT_EQ(fake_names::questions("slow.test"), 1);
+
+    fake_names::answer("slow.test", "127.0.0.1");
+    EXPECT_TRUE(pair.runUntil([&] { return !pair.acks.empty(); }));
+}
+
+TEST(ChunkClient, ReachesTheLeaderWhileTheNameOfAnotherMemberHangs) {
+    Pair pair;
+    pair.context.server = "hanging.test" + pair.port() + "," + pair.server.endpoint();
+    pair.run(100ms);
+
+    EXPECT_EQ(pair.acks.size(), 1U);
+}
+
+TEST(ChunkClient, FindsAHostThatAppearsAndKeepsItWhileTheNameServiceFails) {
+    Pair pair;
+    pair.context.server = "new.test" + pair.port();
+    fake_names::answer("new.test", "");
+    EXPECT_TRUE(pair.runUntil([&] {
+        return !pair.troubles.empty() && pair.troubles.back().find("there is no host new.test") == 0;
+    }));
+    fake_names::answer("new.test", "127.0.0.1");
+    EXPECT_TRUE(pair.runUntil([&] { return !pair.acks.empty(); }));
+
+    // when two more questions are asked, so that the first has failed for certain
+    fake_names::answer("new.test", "");
+    const int before = fake_names::questions("new.test");
+    pair.server.isMute = true;
+    EXPECT_TRUE(pair.runUntil([&] { return fake_names::questions("new.test") >= before + 2; }));
+    pair.server.isMute = false;
+    pair.acks.clear();
+    pair.run(20s);
+
+    EXPECT_FALSE(pair.acks.empty());
 }
 
 TEST(ChunkClient, StopsWithAWrongSecret) {

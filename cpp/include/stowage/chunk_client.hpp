@@ -106,8 +106,8 @@ enum class ChunkState {
 };
 
 /// The client of a storage daemon: registers its node and itself at a server or cluster, keeps alive with measured space, and
-/// reconnects. Drive it by calling poll() some times a second. It has no thread and waits for nothing but the look-up of a host
-/// name, at its start and after each failure; name an address where that must not be. Not thread-safe.
+/// reconnects. Drive it by calling poll() some times a second. It waits for nothing: host names are looked up on a short-lived
+/// thread, which all clients of a process share. With addresses there is no thread. Not thread-safe.
 class ChunkClient {
 public:
     using Nanoseconds = std::chrono::nanoseconds;
