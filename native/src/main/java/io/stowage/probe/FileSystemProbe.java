@@ -90,7 +90,16 @@ public final class FileSystemProbe {
      * @return the file system, or why it cannot be found
      */
     public Reading<FileSystemReport> of(final Path path) {
-        return calls.call("file system of " + path, answerLimitNs, () -> {
+        return of(path, answerLimitNs);
+    }
+
+    /** As {@link #of(Path)}, however long it takes: for a file system without which the caller cannot go on. */
+    public Reading<FileSystemReport> await(final Path path) {
+        return of(path, Long.MAX_VALUE);
+    }
+
+    private Reading<FileSystemReport> of(final Path path, final long limitNs) {
+        return calls.call("file system of " + path, limitNs, () -> {
             if (!Platform.current().isSupported()) {
                 return PortableFileSystems.of(path);
             }

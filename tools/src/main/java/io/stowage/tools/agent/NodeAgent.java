@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /** A storage node's agent: registers the node and its chunks, and keeps them alive with what it measures. One thread. */
 final class NodeAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeAgent.class);
+
+    /** A machine is busiest while it starts, and no keepalive waits yet. A disk that hangs holds up the others for so long. */
+    private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Path dataDirectory;
     private final SitePlanner planner;
@@ -57,8 +61,10 @@ final class NodeAgent implements AutoCloseable {
             final Path dataDirectory,
             final ServerConnection connection) {
         final NodeProbe probe = new NodeProbe.Context().conclude();
+        final NodeProbe patient =
+                new NodeProbe.Context().answerLimitNs(ANSWER_LIMIT_AT_START_NS).conclude();
         final NodePlan plan =
-                NodePlan.make(options, settings, dataDirectory, probe.fileSystems(), connection.isToThisMachine());
+                NodePlan.make(options, settings, dataDirectory, patient.fileSystems(), connection.isToThisMachine());
         final NodeAgent agent = new NodeAgent(dataDirectory, probe.fileSystems(), plan, connection);
         plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
         return agent;

@@ -198,9 +198,9 @@ final class SitePlanner {
         return found;
     }
 
-    /** Without it chunks would move to other disks, only because this one is slow to answer now. */
+    /** Is waited for, as the plan is saved there anyway. Without it chunks would go to other disks, only because this one is slow now. */
     private FileSystemReport ownFileSystem() {
-        return switch (probe.of(dataDirectory)) {
+        return switch (probe.await(dataDirectory)) {
             case Reading.Measured<FileSystemReport>(FileSystemReport own) -> own;
             case Reading.Unavailable<FileSystemReport>(String reason) ->
                 throw new ToolException("where new chunks go was not decided, for the file system of " + dataDirectory

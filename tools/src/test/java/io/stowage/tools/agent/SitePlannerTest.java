@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.KernelRoots;
 import io.stowage.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +68,15 @@ class SitePlannerTest {
         // What is there already needs no look.
         final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
         assertThat(blind.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
+    }
+
+    @Test
+    void shouldWaitForTheFileSystemOfTheDataDirectoryHoweverSlowItIs() {
+        final FileSystemProbe forWhichAllAreTooSlow = new FileSystemProbe(KernelRoots.live(), 0);
+
+        assertThat(new SitePlanner(forWhichAllAreTooSlow, directory).extend(node(), 1, 10201))
+                .containsExactly(
+                        new ChunkSite(10201, directory.resolve("chunks").resolve("chunk-10201"), 0));
     }
 
     @Test
