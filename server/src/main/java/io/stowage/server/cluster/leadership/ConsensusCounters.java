@@ -52,6 +52,13 @@ final class ConsensusCounters {
         return election.get() != ElectionState.CLOSED.code();
     }
 
+    /** Where the module stands in an election; CLOSED: in none. */
+    ElectionState electionStep() {
+        final long code = election.get();
+        // The counter of a module that is gone may be another one's by now.
+        return code >= 0 && code <= ElectionState.CLOSED.code() ? ElectionState.get(code) : ElectionState.INIT;
+    }
+
     /** Asks the module for something; false where it is busy with something else. */
     boolean toggle(final ClusterControl.ToggleState wanted) {
         return wanted.toggle(control);

@@ -2,6 +2,7 @@ package io.stowage.server.cluster.leadership;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -14,6 +15,7 @@ import io.stowage.server.cluster.members.OtherMembers;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The host's side of a {@link HandOver}: takes a leader out of the cluster, waits until another member leads, and brings it back as a
  * follower. Only where the leader hears of so many others that they can elect without it. Aeron Cluster knows no other way: whom
- * they elect cannot be chosen. A thread of its own, which sleeps.
+ * they elect cannot be chosen. In the same way it takes out and brings back a member that is stuck while it joins ({@link JoinWatch}).
+ * A thread of its own, which sleeps.
  */
 public final class HandOverHost implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(HandOverHost.class);
@@ -37,6 +40,8 @@ public final class HandOverHost implements AutoCloseable {
     private final ClusterMemberContext ctx;
     private final HandOver handOver;
     private final MemberCore core;
+    private final LongSupplier appliedPosition;
+    private final JoinWatch joining;
     private final ErrorHandler failed;
     private final Runnable terminated;
     private final OtherMembers others;
@@ -49,11 +54,14 @@ public final class HandOverHost implements AutoCloseable {
             final File clusterDirectory,
             final HandOver handOver,
             final MemberCore core,
+            final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
         this.ctx = ctx;
         this.handOver = handOver;
         this.core = core;
+        this.appliedPosition = appliedPosition;
+        this.joining = new JoinWatch(ctx.elections().electionTimeoutNs(), System.nanoTime());
         this.failed = failed;
         this.terminated = terminated;
         this.others = new OtherMembers(clusterDirectory, ctx.elections().electionTimeoutNs());
@@ -73,9 +81,11 @@ public final class HandOverHost implements AutoCloseable {
             final File clusterDirectory,
             final HandOver handOver,
             final MemberCore core,
+            final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
-        final HandOverHost started = new HandOverHost(ctx, clusterDirectory, handOver, core, failed, terminated);
+        final HandOverHost started =
+                new HandOverHost(ctx, clusterDirectory, handOver, core, appliedPosition, failed, terminated);
         started.task.start();
         return started;
     }
@@ -92,6 +102,36 @@ public final class HandOverHost implements AutoCloseable {
         if (handOver.stage() == HandOver.Stage.LEAVING) {
             leaveAndComeBack();
             handOver.end();
+        }
+        watchJoining();
+    }
+
+    private void watchJoining() {
+        final ElectionState step = core.electionStep();
+        final long agreed = core.commitPosition();
+        final long applied = appliedPosition.getAsLong();
+        final JoinWatch.Verdict verdict = joining.look(step, agreed + applied, System.nanoTime());
+        if (verdict == JoinWatch.Verdict.WAIT) {
+            return;
+        }
+        LOGGER.warn(
+                "member {} has got nowhere for {} s, at step {} of the election; it has read the log up to position {}, and applied it up to {}: {}",
+                ctx.memberId(),
+                joining.stoodSeconds(),
+                step,
+                agreed,
+                applied,
+                verdict == JoinWatch.Verdict.BEGIN_AGAIN
+                        ? "it leaves the cluster, and joins again"
+                        : "check that a majority of the members runs and reaches it, and see 'stowage errors'");
+        if (verdict == JoinWatch.Verdict.BEGIN_AGAIN) {
+            core.leave();
+            try (Aeron aeron = connect()) {
+                await(() -> isWayBackFree(aeron), WAY_BACK_TIMEOUT_NS);
+            }
+            if (!task.isEnded()) {
+                core.join();
+            }
         }
     }
 
@@ -137,12 +177,7 @@ public final class HandOverHost implements AutoCloseable {
 
     /** Back too early, this member would be elected again: nobody's log is longer than that of the last leader. */
     private boolean awaitSuccessor() {
-        final Aeron aeron = Aeron.connect(new Aeron.Context()
-                .aeronDirectoryName(ctx.media().aeronDirectoryName())
-                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
-                .clientName("stowage-successor-probe")
-                .errorHandler(SILENT)
-                .subscriberErrorHandler(SILENT));
+        final Aeron aeron = connect();
         try {
             final boolean isLed = await(
                     () -> hearsOfLeader(aeron),
@@ -154,6 +189,15 @@ public final class HandOverHost implements AutoCloseable {
             CloseHelper.quietCloseAll(probe, aeron);
             probe = null;
         }
+    }
+
+    private Aeron connect() {
+        return Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clientName("stowage-successor-probe")
+                .errorHandler(SILENT)
+                .subscriberErrorHandler(SILENT));
     }
 
     /**

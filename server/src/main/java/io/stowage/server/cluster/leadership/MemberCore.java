@@ -3,6 +3,7 @@ package io.stowage.server.cluster.leadership;
 import io.aeron.Aeron;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.stowage.server.ResourceStack;
 import io.stowage.server.ServerException;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,12 @@ public final class MemberCore implements AutoCloseable {
     public boolean hasLeader() {
         final ConsensusCounters current = counters;
         return current != null && !current.isElecting();
+    }
+
+    /** Where it stands in an election; CLOSED: it leads or follows. */
+    ElectionState electionStep() {
+        final ConsensusCounters current = counters;
+        return current == null ? ElectionState.INIT : current.electionStep();
     }
 
     /** Snapshots that the consensus module has finished since this member joined. */

@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.service;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,6 +15,18 @@ public final class MemberFailure {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberFailure.class);
 
     private final AtomicReference<@Nullable Throwable> cause = new AtomicReference<>();
+
+    private volatile BooleanSupplier isLeaving = () -> false;
+
+    /** Tells how to know that the member leaves the cluster on purpose. */
+    public void leavesWhen(final BooleanSupplier condition) {
+        isLeaving = condition;
+    }
+
+    /** What to throw where the consensus module is gone. A member that leaves closes it first, and that is no failure of a service that is behind. */
+    AgentTerminationException withoutConsensus(final RuntimeException refused) {
+        return isLeaving.getAsBoolean() ? new AgentTerminationException(refused) : stop(refused);
+    }
 
     /** Notes the first failure, and gives back what the callback has to throw. */
     public AgentTerminationException stop(final Throwable failed) {

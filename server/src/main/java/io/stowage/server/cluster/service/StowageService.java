@@ -2,6 +2,7 @@ package io.stowage.server.cluster.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -530,8 +531,12 @@ public final class StowageService implements ClusteredService {
     private void scheduleTick(final long deadlineMs) {
         final Cluster running = cluster();
         final IdleStrategy idle = running.idleStrategy();
-        while (!running.scheduleTimer(TICK_TIMER, deadlineMs)) {
-            idle.idle();
+        try {
+            while (!running.scheduleTimer(TICK_TIMER, deadlineMs)) {
+                idle.idle();
+            }
+        } catch (final ClusterException refused) {
+            throw failure.withoutConsensus(refused);
         }
     }
 

@@ -144,13 +144,20 @@ public final class MemberAssembly implements AutoCloseable {
                 status,
                 errors);
         this.core = host.keep(new MemberCore(this::launch));
+        failure.leavesWhen(() -> !core.isIn());
         core.join();
         status.waitsFor(this::obstacle);
         HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
         keepLimits();
         logStart();
         host.keep(HandOverHost.start(
-                ctx, directory(CLUSTER), shared.handOver(), core, failure::stop, this::onTerminated));
+                ctx,
+                directory(CLUSTER),
+                shared.handOver(),
+                core,
+                figures::logPosition,
+                failure::stop,
+                this::onTerminated));
         host.keep(moves.start());
         host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();

@@ -1,0 +1,84 @@
+package io.stowage.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.stowage.server.cluster.members.MembersQuery;
+import io.stowage.server.session.Secrets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** A leader comes back, and has a new term and a snapshot to catch up with. */
+@Tag("long")
+class StuckMemberTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldSayWhereItStandsAndJoinAgainWhereItsServiceHangs() {
+        final Logger log = (Logger) LoggerFactory.getLogger(ClusterMember.class.getPackageName());
+        try (TestCluster cluster = new TestCluster(directory, 3, Secrets.generate(new SecureRandom())).startAll()) {
+            // given
+            final int away = cluster.awaitLeader().memberId();
+            cluster.client().open(TestCluster.CLUSTER).close();
+            cluster.stop(away);
+            final ClusterMember leader = cluster.awaitLeader();
+            cluster.await(leader::takeSnapshot, "no snapshot is begun");
+            cluster.await(() -> leader.snapshotCount() > 0, "no snapshot is taken");
+            final Trap trap = new Trap("member " + away + ": member " + leader.memberId() + " leads");
+            trap.start();
+            log.setLevel(Level.INFO);
+            log.addAppender(trap);
+
+            // when
+            final ClusterMemberContext impatient = cluster.context(away);
+            impatient.elections().electionTimeoutNs(TimeUnit.SECONDS.toNanos(1));
+            final ClusterMember back = cluster.start(away, impatient);
+
+            // then
+            cluster.await(() -> trap.lines.stream().anyMatch(line -> line.endsWith("joins again")), "it stands silent");
+            final long position = leader.position();
+            cluster.await(
+                    () -> back.position() > position && !MembersQuery.isInElection(back.aeronDirectoryName()),
+                    "it does not follow");
+            assertThat(trap.lines).anyMatch(line -> line.contains("at step FOLLOWER_CATCHUP of the election"));
+            assertThat(back.isRunning()).isTrue();
+        } finally {
+            log.detachAndStopAllAppenders();
+            log.setLevel(null);
+        }
+    }
+
+    /** Holds the first thread that logs a certain line, until it is interrupted. */
+    private static final class Trap extends UnsynchronizedAppenderBase<ILoggingEvent> {
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        private final AtomicBoolean hasSprung = new AtomicBoolean();
+        private final String bait;
+
+        Trap(final String bait) {
+            this.bait = bait;
+        }
+
+        @Override
+        protected void append(final ILoggingEvent event) {
+            lines.add(event.getFormattedMessage());
+            if (event.getFormattedMessage().startsWith(bait) && !hasSprung.getAndSet(true)) {
+                while (!Thread.interrupted()) {
+                    LockSupport.park();
+                }
+            }
+        }
+    }
+}
