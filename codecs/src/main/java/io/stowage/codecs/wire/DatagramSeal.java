@@ -7,7 +7,6 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -48,13 +47,7 @@ public final class DatagramSeal {
         this.sessionId = sessionId;
         this.direction = isServer ? -1 : 1;
         final byte[] key = SessionProof.compute(secret.length == 0 ? nonce : secret, nonce, sessionId, KEY, sender);
-        try {
-            mac = Mac.getInstance(SessionProof.ALGORITHM);
-            mac.init(new SecretKeySpec(key, SessionProof.ALGORITHM));
-        } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException(
-                    "this JVM lacks " + SessionProof.ALGORITHM + ", which every JVM must offer", e);
-        }
+        mac = SessionProof.newMac(key);
     }
 
     /**

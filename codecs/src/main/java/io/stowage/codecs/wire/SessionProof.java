@@ -15,7 +15,10 @@ public final class SessionProof {
     /** Length of a nonce, bytes. */
     public static final int NONCE_LENGTH = 32;
 
-    static final String ALGORITHM = "HmacSHA256";
+    private static final String ALGORITHM = "HmacSHA256";
+
+    /** To find and make one costs more than a proof does. */
+    private static final ThreadLocal<Mac> OF_THREAD = ThreadLocal.withInitial(SessionProof::firstMac);
 
     private SessionProof() {}
 
@@ -31,12 +34,32 @@ public final class SessionProof {
         final ByteBuffer message = ByteBuffer.allocate(NONCE_LENGTH + Long.BYTES + 2 * Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN);
         message.put(nonce, 0, NONCE_LENGTH).putLong(sessionId).putInt(role).putInt(sender);
+        return keyed(OF_THREAD.get(), secret).doFinal(message.array());
+    }
+
+    /** An HMAC for the caller to keep. */
+    static Mac newMac(final byte[] key) {
         try {
-            final Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret, ALGORITHM));
-            return mac.doFinal(message.array());
+            return keyed((Mac) OF_THREAD.get().clone(), key);
+        } catch (final CloneNotSupportedException ofAnotherProvider) {
+            return keyed(firstMac(), key);
+        }
+    }
+
+    private static Mac firstMac() {
+        try {
+            return Mac.getInstance(ALGORITHM);
         } catch (final GeneralSecurityException e) {
             throw new IllegalStateException("this JVM lacks " + ALGORITHM + ", which every JVM must offer", e);
+        }
+    }
+
+    private static Mac keyed(final Mac mac, final byte[] key) {
+        try {
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+            return mac;
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM takes no key of " + key.length + " bytes for " + ALGORITHM, e);
         }
     }
 
