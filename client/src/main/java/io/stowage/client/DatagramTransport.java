@@ -31,6 +31,7 @@ final class DatagramTransport implements Transport {
     private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int FIRST_BUFFER_LENGTH = 512;
+    private static final int KEEPS_SESSION_SINCE_SCHEMA = 3;
     private static final Header NO_HEADER = new Header(0, 0);
 
     /** Room for the longest datagram, once for all sessions of a thread. Their own buffers grow with what they send and get. */
@@ -44,6 +45,7 @@ final class DatagramTransport implements Transport {
     private final long sessionId;
     private final int maxCommandLength;
     private final boolean hasOthers;
+    private final boolean takesRegisteredId;
     private byte[] sent = new byte[FIRST_BUFFER_LENGTH];
     private byte[] received = new byte[FIRST_BUFFER_LENGTH];
     private ByteBuffer out = ByteBuffer.wrap(sent);
@@ -75,6 +77,7 @@ final class DatagramTransport implements Transport {
         this.channel = channel;
         this.hasOthers = hasOthers;
         sessionId = opened.sessionId();
+        takesRegisteredId = opened.schemaVersion() >= KEEPS_SESSION_SINCE_SCHEMA;
         maxCommandLength = opened.maxCommandLength();
         silenceNs = Math.max(SILENCE_NS, 2 * roundTripNs);
         seal = new DatagramSeal(false, opened.secret(), opened.nonce(), sessionId, identity.sender());
@@ -222,6 +225,11 @@ final class DatagramTransport implements Transport {
     @Override
     public boolean keepAlive() {
         return true;
+    }
+
+    @Override
+    public boolean takesRegisteredId() {
+        return takesRegisteredId;
     }
 
     @Override

@@ -43,6 +43,7 @@ final class Handshake {
 
     private long correlationId;
     private long sessionId;
+    private int schemaVersion;
     private int maxCommandLength = Integer.MAX_VALUE;
     private @Nullable StowageException refusal;
 
@@ -64,6 +65,11 @@ final class Handshake {
     /** Longest command that the server takes, bytes, as far as it has told; a cluster may lose a longer one without a word. */
     int maxCommandLength() {
         return maxCommandLength;
+    }
+
+    /** That the server speaks, once the session is open. */
+    int schemaVersion() {
+        return schemaVersion;
     }
 
     /** Of the challenge heard last. */
@@ -172,6 +178,7 @@ final class Handshake {
             identity.cluster(serverHigh, serverLow);
         }
         sessionId = opened;
+        schemaVersion = reader.header().version();
         maxCommandLength = longest == 0 ? Integer.MAX_VALUE : (int) Math.min(longest, Integer.MAX_VALUE);
         return Heard.OPEN;
     }

@@ -157,9 +157,12 @@ final class SessionLink implements AutoCloseable {
         return open.offer(buffer, offset, length);
     }
 
-    /** Ends the session and opens the next at once: the identity has changed. */
+    /** A chunk has got its id: goes on in this session where the server allows it, else ends it and opens the next at once. */
     void reopen() {
-        if (state == State.OPEN) {
+        final StowageClient open = session;
+        if (open != null && open.takesRegisteredId()) {
+            listener.onOpen(open);
+        } else if (state == State.OPEN) {
             closeSession();
             backOff(0);
         }

@@ -239,6 +239,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         return transport.takeLeaderChange();
     }
 
+    boolean takesRegisteredId() {
+        return transport.takesRegisteredId();
+    }
+
     private int keepSessionAlive() {
         final long nowNs = context.nanoClock().nanoTime();
         transport.probe(nowNs);

@@ -31,6 +31,11 @@ interface Transport extends AutoCloseable {
     /** Finds out, if that is due, whether a server that does not answer has been restarted; {@link #loss()} tells. */
     default void probe(final long nowNs) {}
 
+    /** Whether the session goes on under the id that a chunk is given in it; else that takes another session. */
+    default boolean takesRegisteredId() {
+        return false;
+    }
+
     /** Why this carries nothing any more, in one line; null while it does. */
     @Nullable
     String loss();

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <em>its</em> fence, so that the chunk is not thought dead and no newer segment is thought measured.
  *
  * <p>A session speaks for one sender. A chunk without an id registers in a session without sender; then {@link #state()} is
- * {@link ChunkState#REOPEN}, and the driver opens the next session under the identity, which carries the id by then.
+ * {@link ChunkState#REOPEN}, and the driver opens the next session under the identity, which carries the id by then. Where the server lets
+ * the session go on under that id, the driver tells of the same one again.
  *
  * <p>Time comes in as a parameter, frames leave through a {@link FrameSink}. Allocates nothing once registered. Not
  * thread-safe.

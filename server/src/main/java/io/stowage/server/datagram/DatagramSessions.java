@@ -1,9 +1,12 @@
 package io.stowage.server.datagram;
 
 import io.stowage.codecs.ChallengeResponseDecoder;
+import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
 import io.stowage.codecs.DatagramDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.RegisterChunkReplyDecoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
 import io.stowage.engine.Engine;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * The sessions behind the door, a row each. Opens those that {@link Admission} lets in, lets sealed frames through to the server's loop, and seals its answers; everything else is answered in few words,
  * or dropped. Knows no socket. Belongs to the thread of the door.
  *
+ * <p>A session that has registered a chunk goes on under that chunk's id, from the first frame that names it. All chunks have one secret, so
+ * a second handshake would prove nothing new.
+ *
  * <p>The source of a datagram may be forged. So outside a session no answer is longer than what it answers, and none is itself answered.
  */
 final class DatagramSessions implements MessageHandler {
@@ -39,6 +45,10 @@ final class DatagramSessions implements MessageHandler {
         /** Sends so many bytes from the start of the array, or loses them. */
         void send(byte[] datagram, int length, SocketAddress to);
     }
+
+    private static final int SENDER_OFFSET = DatagramSeal.FRAME_OFFSET
+            + MessageHeaderDecoder.ENCODED_LENGTH
+            + CommandHeaderDecoder.senderEncodingOffset();
 
     private final SessionContext settings;
     private final Admission admission;
@@ -50,6 +60,7 @@ final class DatagramSessions implements MessageHandler {
     private final SourceRates strangers;
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
+    private final RegisterChunkReplyDecoder registration = new RegisterChunkReplyDecoder();
     private final SessionEventFrame event;
 
     /** Tells nothing of the cluster: whoever is refused may be a stranger. */
@@ -175,6 +186,10 @@ final class DatagramSessions implements MessageHandler {
             forget(session);
             return true;
         }
+        if (length >= SENDER_OFFSET + Integer.BYTES
+                && frame.getInt(SENDER_OFFSET, CommandHeaderDecoder.BYTE_ORDER) == session.registered) {
+            session.sender = session.registered;
+        }
         return link.request(id, session.sender, frame, DatagramSeal.FRAME_OFFSET, frameLength);
     }
 
@@ -188,6 +203,9 @@ final class DatagramSessions implements MessageHandler {
             final DatagramSession session = byId.get(to);
             if (session != null) {
                 send(session, buffer, offset, frameLength);
+                if (Engine.templateId(buffer, offset, frameLength) == RegisterChunkReplyDecoder.TEMPLATE_ID) {
+                    onRegistration(session, buffer, offset);
+                }
             }
         } else {
             for (final DatagramSession session : byId.values()) {
@@ -195,6 +213,25 @@ final class DatagramSessions implements MessageHandler {
                     send(session, buffer, offset, frameLength);
                 }
             }
+        }
+    }
+
+    private void onRegistration(final DatagramSession session, final DirectBuffer reply, final int offset) {
+        registration.wrap(
+                reply,
+                offset + MessageHeaderDecoder.ENCODED_LENGTH,
+                RegisterChunkReplyDecoder.BLOCK_LENGTH,
+                RegisterChunkReplyDecoder.SCHEMA_VERSION);
+        final int chunk = (int) registration.chunk();
+        if (registration.header().result() != ResultCode.OK || chunk == session.registered) {
+            return;
+        }
+        if (session.registered == session.sender) {
+            session.registered = chunk;
+        } else {
+            // Two answers differ, and the client may have heard either: its next handshake tells.
+            byAddress.remove(session.address, session);
+            forget(session);
         }
     }
 

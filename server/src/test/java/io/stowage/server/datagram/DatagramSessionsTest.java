@@ -29,6 +29,45 @@ class DatagramSessionsTest {
     }
 
     @Test
+    void shouldLetASessionGoOnUnderTheIdThatItWasGivenAndNoOther() {
+        final DatagramSeal seal = door.open(HERE, 0);
+        door.answerRegistration(ResultCode.CONFLICT, 8);
+        assertThat(speakerOfAFrameThatNames(8, seal)).isEqualTo(DoorFixture.CHUNK);
+
+        door.answerRegistration(ResultCode.OK, 8);
+        door.answerRegistration(ResultCode.OK, 8);
+
+        assertThat(speakerOfAFrameThatNames(9, seal)).isEqualTo(DoorFixture.CHUNK);
+        assertThat(speakerOfAFrameThatNames(DoorFixture.CHUNK, seal))
+                .as("as one that has not heard the answer")
+                .isEqualTo(DoorFixture.CHUNK);
+        assertThat(speakerOfAFrameThatNames(8, seal)).isEqualTo(8);
+        assertThat(speakerOfAFrameThatNames(DoorFixture.CHUNK, seal))
+                .as("there is no way back")
+                .isEqualTo(8);
+    }
+
+    @Test
+    void shouldEndASessionThatWasGivenTwoIds() {
+        door.open(HERE, 0);
+
+        door.answerRegistration(ResultCode.OK, 8);
+        door.answerRegistration(ResultCode.OK, 9);
+
+        assertThat(door.sessions.size()).isZero();
+    }
+
+    private int speakerOfAFrameThatNames(final int chunk, final DatagramSeal seal) {
+        door.hears(
+                HERE,
+                DoorFixture.sealed(
+                        seal,
+                        door.frames.as(DoorFixture.CLUSTER, Role.CHUNK, chunk).keepAlive(chunk)),
+                1);
+        return door.speaker();
+    }
+
+    @Test
     void shouldOpenOneSessionForOneProof() {
         // given: somebody has listened
         final byte[] request = door.connectRequest();

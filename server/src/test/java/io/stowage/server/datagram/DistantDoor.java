@@ -10,6 +10,7 @@ import io.stowage.codecs.RegisterChunkReplyEncoder;
 import io.stowage.codecs.RegisterNodeReplyEncoder;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +34,9 @@ final class DistantDoor implements AutoCloseable {
 
     /** Asked for each answer, with its template. */
     IntPredicate loses = templateId -> false;
+
+    /** That its verdicts name. */
+    int schemaVersion = MessageHeaderDecoder.SCHEMA_VERSION;
 
     private final DatagramChannel channel = DatagramChannel.open();
     private final ByteBuffer in = ByteBuffer.allocate(DatagramSeal.MAX_LENGTH);
@@ -58,9 +62,13 @@ final class DistantDoor implements AutoCloseable {
             }
             while (!door.sent.isEmpty()) {
                 final byte[] bytes = door.sent.removeFirst();
-                if (!loses.test(new MessageHeaderDecoder()
-                        .wrap(new UnsafeBuffer(bytes), 0)
-                        .templateId())) {
+                final UnsafeBuffer answer = new UnsafeBuffer(bytes);
+                final int templateId =
+                        new MessageHeaderDecoder().wrap(answer, 0).templateId();
+                if (templateId == SessionEventDecoder.TEMPLATE_ID) {
+                    new MessageHeaderEncoder().wrap(answer, 0).version(schemaVersion);
+                }
+                if (!loses.test(templateId)) {
                     onTheWay.add(new Answer(nowNs + delayNs, ByteBuffer.wrap(bytes), from));
                 }
             }

@@ -3,6 +3,9 @@ package io.stowage.server.datagram;
 import io.stowage.codecs.ChallengeDecoder;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RegisterChunkReplyEncoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
@@ -42,7 +45,7 @@ final class DoorFixture implements DatagramHost {
             (datagram, length, to) -> sent.add(Arrays.copyOf(datagram, length)));
     final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, CHUNK);
     boolean isServing = true;
-    private long sessionCount;
+    long sessionCount;
 
     static InetSocketAddress address(final int host) {
         try {
@@ -111,6 +114,31 @@ final class DoorFixture implements DatagramHost {
     int passed() {
         return link.pollRequests(
                 (kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE, Integer.MAX_VALUE);
+    }
+
+    /** In whose name the one frame came that has passed since this was asked last. */
+    int speaker() {
+        final int[] sender = {-1};
+        link.pollRequests(
+                (kind, buffer, index, length) -> {
+                    sender[0] = (int) buffer.getLong(index + DatagramLink.SENDER_OFFSET);
+                    return ControlledMessageHandler.Action.CONTINUE;
+                },
+                1);
+        return sender[0];
+    }
+
+    /** The server's loop answers a registration in the newest session. */
+    void answerRegistration(final ResultCode result, final int chunk) {
+        final UnsafeBuffer reply = new UnsafeBuffer(
+                new byte[MessageHeaderEncoder.ENCODED_LENGTH + RegisterChunkReplyEncoder.BLOCK_LENGTH]);
+        new RegisterChunkReplyEncoder()
+                .wrapAndApplyHeader(reply, 0, new MessageHeaderEncoder())
+                .chunk(chunk)
+                .header()
+                .result(result);
+        link.reply(sessionCount, reply, 0, reply.capacity());
+        link.pollAnswers(sessions, 1);
     }
 
     static byte[] bytes(final UnsafeBuffer frame) {

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LateAnswersTest {
     private static final long STEP_MS = 10;
 
-    /** Until the first ack: two handshakes of two each, two registrations, a keepalive. */
-    private static final int ROUND_TRIPS = 7;
+    /** Until the first ack: a handshake of two, two registrations, a keepalive. */
+    private static final int ROUND_TRIPS = 5;
 
     private final DistantDoor leader = new DistantDoor();
     private final DistantDoor follower = new DistantDoor();
@@ -71,6 +71,17 @@ class LateAnswersTest {
         assertThat(acks).isEqualTo(1);
 
         run(30_000);
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void shouldShakeHandsAgainUnderItsIdWithAServerOfVersion02() throws IOException {
+        leader.schemaVersion = 2;
+
+        run(1_000);
+
+        assertThat(leader.door.sessionCount).isEqualTo(2);
+        assertThat(acks).isEqualTo(1);
         assertThat(errors).isEmpty();
     }
 
