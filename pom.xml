@@ -74,8 +74,10 @@
 
     <!-- What Agrona, Aeron and Chronicle Queue need of a JDK 25; the launcher passes the same list. -->
     <stowage.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</stowage.jvm.flags>
-    <!-- The machines of the tests; a module whose tests mostly start and wait runs several side by side, without the optimising compiler. -->
-    <tests.flags>-Xmx1g -XX:+UseSerialGC</tests.flags>
+    <!-- The machines of the tests. The optimising compiler costs a short run more than it saves. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <tests.flags>-Xmx1g -XX:+UseSerialGC ${tests.compiler}</tests.flags>
+    <!-- A module whose tests mostly start and wait runs several side by side. -->
     <tests.forks>1</tests.forks>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
@@ -434,7 +436,8 @@
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:EnumOrdinal:OFF</arg>
+            <!-- From ASTHelpersSuggestions on: the slowest of the checks for libraries that are not used here. -->
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:EnumOrdinal:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JUnit3TestNotRun:OFF -Xep:MisformattedTestData:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -457,10 +460,10 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <!-- It also removes unused imports. -->
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>
-            <removeUnusedImports/>
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>
@@ -538,6 +541,7 @@
       <properties>
         <stowage.excluded.tests />
         <tests.long>true</tests.long>
+        <tests.compiler />
       </properties>
       <build>
         <plugins>
