@@ -14,8 +14,9 @@
   <description>The hosts of the engine: standalone, and replay of a journal.</description>
 
   <properties>
-    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.flags>
-    <tests.forks>3</tests.forks>
+    <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
+    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
+    <tests.forks>4</tests.forks>
   </properties>
 
   <dependencies>

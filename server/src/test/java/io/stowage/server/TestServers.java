@@ -18,6 +18,8 @@ final class TestServers {
                 .endpoint("localhost:0");
         ctx.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(60));
         ctx.sessions()
+                // A driver writes counters for all of them at its start: 80 MiB for the default.
+                .maxSessions(256)
                 .responseTermBufferLength(256 << 10)
                 .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(60))
                 .handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(30));

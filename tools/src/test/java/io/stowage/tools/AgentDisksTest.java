@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +159,7 @@ class AgentDisksTest {
         final Map<Integer, String> found = new TreeMap<>();
         do {
             assertThat(System.nanoTime() - deadlineNs).as(found.toString()).isNegative();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             found.clear();
             for (final JsonNode chunk : server.run("chunk", "list", "--json").json()) {
                 found.put(

@@ -79,6 +79,9 @@ class ExplainCommandTest {
                 ? ScenarioJournal.ofToday(journal, scenario)
                 : ScenarioJournal.write(journal, scenario);
         final List<String> args = new ArrayList<>(List.of("explain", "--position", Long.toString(log.last())));
+        // It makes several engines, and each clears all its tables.
+        args.addAll(
+                List.of("-Dlimits.space-rows=32768", "-Dlimits.staged-rows=16384", "-Dlimits.reservation-rows=32768"));
         args.addAll(List.of(options));
         args.add(journal.toString());
         return Cli.run(args.toArray(String[]::new));

@@ -92,7 +92,7 @@ class RenumberedNodeTest {
                 assertThat(System.nanoTime() - deadlineNs)
                         .as("%s at %s", name, ip)
                         .isNegative();
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
             }
         } finally {
             agent.interrupt();

@@ -33,6 +33,8 @@ final class TestServer implements AutoCloseable {
                 .endpoint("localhost:0");
         context.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(60));
         context.sessions()
+                // A driver writes counters for all of them at its start: 80 MiB for the default.
+                .maxSessions(256)
                 .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(60))
                 .handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(30));
         return new TestServer(directory, StandaloneServer.launch(context));
