@@ -3,6 +3,7 @@ package io.stowage.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -10,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** The placement is timed, filled and asked, alone; how fast or even it is, is not looked at. */
 class PlacementSmokeTest {
     @Test
+    @Tag("long")
     void shouldMeasureOurPlacement(@TempDir final Path directory) {
         final Program program = Program.run(
                 "bench",

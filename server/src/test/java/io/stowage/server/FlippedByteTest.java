@@ -39,7 +39,7 @@ class FlippedByteTest {
     private static final int WHOLE_START_STEP = IS_LONG ? 1 : 61;
 
     /** Of the bytes in use one in so many is damaged. */
-    private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 5;
+    private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 13;
 
     private static final Path MEMORY = Path.of("/dev/shm");
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ class AgentIT {
     private Path scratch;
 
     @Test
+    @Tag("long")
     void shouldBeTakenOnceTheServerHasTheRightSecrets() throws IOException, InterruptedException {
         final Path there = scratch.resolve("server");
         final Path here = scratch.resolve("agent");

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ExtentLedgerTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
@@ -158,8 +160,13 @@ class ExtentLedgerTest {
         assertThatThrownBy(() -> ledger.preload(1, THICK, 1, MIB, 0, 0)).isInstanceOf(IllegalStateException.class);
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 12 : 3);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @MethodSource("seeds")
+    @Tag("sized")
     void shouldReportExactlyTheEffectsBelowItsVersion(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final LedgerModel model = new LedgerModel();

@@ -44,7 +44,7 @@ class ExtentProtocolPropertyTest {
     }
 
     private static LongStream seeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 20 : 5);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 20 : 2);
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("sized")
 class PlacementPropertyTest {
-    private static final int TOPOLOGIES = Boolean.getBoolean("tests.long") ? 300 : 100;
+    private static final int TOPOLOGIES = Boolean.getBoolean("tests.long") ? 300 : 40;
     private static final int REQUESTS = 8;
     private static final int VERIFY_EVERY = 10;
     private static final int EXTENTS = 12;

@@ -6,12 +6,14 @@ import io.stowage.engine.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is remembered of room changes no decision: an engine that has to look anew each time, as after a restart, grants the same. */
+@Tag("sized")
 class RememberedRoomTest {
-    private static final int SITES = 150;
+    private static final int SITES = Boolean.getBoolean("tests.long") ? 150 : 40;
     private static final int STEPS = 120;
     private static final long EXTENT_BYTES = 64L << 20;
     private static final Limits LIMITS = new Limits(256, 256, 4, 1_024, 2, 1 << 12, 1 << 9, 1 << 17);

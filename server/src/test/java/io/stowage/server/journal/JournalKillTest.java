@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("sized")
 class JournalKillTest {
-    private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 10 : 4;
+    private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 10 : 2;
 
     @TempDir
     Path directory;

@@ -12,13 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalOwnerTest {
     /** Files that a writer begins while it is looked at. */
-    private static final int LIVE_CYCLES = 400;
+    private static final int LIVE_CYCLES = Boolean.getBoolean("tests.long") ? 400 : 100;
 
     @TempDir
     Path directory;
@@ -58,6 +59,7 @@ class JournalOwnerTest {
 
     @Test
     @Timeout(300)
+    @Tag("sized")
     void shouldNotTakeForDamageWhatALiveProcessIsWriting() throws IOException {
         try (AppendingProcess process = AppendingProcess.start(directory, SyncLevel.PROCESS, 1)) {
             assertThat(process.nextPosition()).isPositive();

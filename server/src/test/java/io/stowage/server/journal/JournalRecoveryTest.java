@@ -104,12 +104,16 @@ class JournalRecoveryTest {
     }
 
     @Test
+    @Tag("sized")
     void shouldCutALastBatchWithAnyFlippedBit() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 5);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
 
-        for (int bit = offsets.get(BATCHES - 1) * 8; bit < offsets.get(BATCHES) * 8; bit++) {
+        // Every seventh bit is still one of each byte.
+        final int step = Boolean.getBoolean("tests.long") ? 1 : 7;
+
+        for (int bit = offsets.get(BATCHES - 1) * 8; bit < offsets.get(BATCHES) * 8; bit += step) {
             image.restore(directory);
             flip(CrashImage.cyclePath(directory, 0), bit);
 

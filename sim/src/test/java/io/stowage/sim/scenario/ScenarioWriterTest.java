@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,12 +91,15 @@ class ScenarioWriterTest {
     }
 
     /** Logs with frames that are cut or lie cannot be told whole; there must be enough without any. */
-    static Stream<RecordedRun> wholeRuns() {
-        return LongStream.rangeClosed(1, 40)
-                .mapToObj(seed -> Simulation.record(SimulationOptions.of(seed, 400)))
-                .filter(run ->
-                        ScenarioWriter.canExpress(run.log()).size() == run.log().size())
-                .limit(4);
+    private static final List<RecordedRun> WHOLE_RUNS = LongStream.rangeClosed(1, 40)
+            .mapToObj(seed -> Simulation.record(SimulationOptions.of(seed, 400)))
+            .filter(run ->
+                    ScenarioWriter.canExpress(run.log()).size() == run.log().size())
+            .limit(4)
+            .toList();
+
+    static List<RecordedRun> wholeRuns() {
+        return WHOLE_RUNS;
     }
 
     @Test

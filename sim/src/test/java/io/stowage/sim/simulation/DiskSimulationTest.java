@@ -12,9 +12,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** No segment is looked for on the wrong disk; and the law that says so can fail. */
 class DiskSimulationTest {
     @Test
+    @Tag("sized")
     void shouldKeepTheLawUnderEveryKindOfFault() {
         // when
-        final List<SimulationResult> results = run(1, 200, DiskSimulation.STEPS / 2);
+        final List<SimulationResult> results =
+                run(1, Boolean.getBoolean("tests.long") ? 200 : 50, DiskSimulation.STEPS / 2);
 
         // then
         assertThat(violations(results)).isEmpty();

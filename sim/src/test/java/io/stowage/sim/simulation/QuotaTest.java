@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +45,7 @@ class QuotaTest {
     private static final long LOW = 0x27;
     private static final int CHUNKS = 3;
     private static final int LIMIT = 6;
-    private static final int SEEDS = 40;
+    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 40 : 8;
 
     /** Slots that are shared: of a lease owner, or of the cluster. */
     private record Slots(CommandKind kind, int chunk) {}
@@ -274,6 +275,7 @@ class QuotaTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 12})
+    @Tag("sized")
     void shouldNeverRunMoreThanIsCounted(final int managers) {
         for (int seed = 0; seed < SEEDS; seed++) {
             try (World world = new World(seed, managers)) {

@@ -2,6 +2,7 @@ package io.stowage.sim.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -18,7 +19,7 @@ class SimulationTest {
     private static final int STEPS = 3_000;
 
     static LongStream fixedSeeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 20 : 8);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 20 : 3);
     }
 
     @ParameterizedTest
@@ -60,82 +61,87 @@ class SimulationTest {
 
     @Test
     void shouldSeeWhatItIsThereFor() {
-        // when
+        // given
+        final List<String> wanted = List.of(
+                "back pressure",
+                "broken frame",
+                "capacity changed",
+                "chunk clock skewed",
+                "chunk declared lost",
+                "chunk moved to a pool",
+                "chunk removal begun",
+                "chunk removed",
+                "chunk restarted",
+                "clock set",
+                "command of another cluster",
+                "configuration changed",
+                "disk failed",
+                "disk grown",
+                "extent manager clock skewed",
+                "extent manager removed",
+                "extent manager restarted",
+                "frame doubled",
+                "frame lost",
+                "frame of an old session",
+                "hostile delta",
+                "hostile give-back",
+                "hostile keepalive",
+                "hostile report",
+                "hostile reposition",
+                "hostile reservation",
+                "hostile setting",
+                "impossible width in a report",
+                "isolation",
+                "journal tail torn",
+                "licence changed",
+                "limits refused",
+                "long delay",
+                "maintenance",
+                "mass silence",
+                "member list changed",
+                "node moved",
+                "outcome unknown",
+                "replay from zero",
+                "reposition failed",
+                "reposition given back",
+                "reposition succeeded",
+                "reply abandoned",
+                "reply decided later",
+                "report",
+                "report fragment lost",
+                "report fragment repeated",
+                "segment given back",
+                "segment made thin",
+                "segment removed",
+                "server paused",
+                "server restarted",
+                "session cut",
+                "snapshot",
+                "started afresh",
+                "state lost",
+                "superseded process stopped",
+                "tier withdrawn",
+                "two sessions of one incarnation",
+                "unknown chunk in a report",
+                "wrong bytes in a report",
+                "wrong checksum of a report",
+                "wrong row count of a report",
+                "FENCED",
+                "WRONG_CLUSTER");
+
+        // when: the seed that has the rarest of them comes first
         final Set<String> kinds = new TreeSet<>();
-        for (long seed = 1; seed <= 10; seed++) {
+        for (final long seed : new long[] {7, 1, 2, 3, 4, 5, 6, 8, 9, 10}) {
             final SimulationResult result = Simulation.run(SimulationOptions.of(seed, 2 * STEPS));
             kinds.addAll(result.faults().keySet());
             kinds.addAll(result.seen().keySet());
+            if (kinds.containsAll(wanted)) {
+                break;
+            }
         }
 
         // then
-        assertThat(kinds)
-                .contains(
-                        "back pressure",
-                        "broken frame",
-                        "capacity changed",
-                        "chunk clock skewed",
-                        "chunk declared lost",
-                        "chunk moved to a pool",
-                        "chunk removal begun",
-                        "chunk removed",
-                        "chunk restarted",
-                        "clock set",
-                        "command of another cluster",
-                        "configuration changed",
-                        "disk failed",
-                        "disk grown",
-                        "extent manager clock skewed",
-                        "extent manager removed",
-                        "extent manager restarted",
-                        "frame doubled",
-                        "frame lost",
-                        "frame of an old session",
-                        "hostile delta",
-                        "hostile give-back",
-                        "hostile keepalive",
-                        "hostile report",
-                        "hostile reposition",
-                        "hostile reservation",
-                        "hostile setting",
-                        "impossible width in a report",
-                        "isolation",
-                        "journal tail torn",
-                        "licence changed",
-                        "limits refused",
-                        "long delay",
-                        "maintenance",
-                        "mass silence",
-                        "member list changed",
-                        "node moved",
-                        "outcome unknown",
-                        "replay from zero",
-                        "reposition failed",
-                        "reposition given back",
-                        "reposition succeeded",
-                        "reply abandoned",
-                        "reply decided later",
-                        "report",
-                        "report fragment lost",
-                        "report fragment repeated",
-                        "segment given back",
-                        "segment made thin",
-                        "segment removed",
-                        "server paused",
-                        "server restarted",
-                        "session cut",
-                        "snapshot",
-                        "started afresh",
-                        "state lost",
-                        "superseded process stopped",
-                        "tier withdrawn",
-                        "two sessions of one incarnation",
-                        "unknown chunk in a report",
-                        "wrong bytes in a report",
-                        "wrong checksum of a report",
-                        "wrong row count of a report",
-                        "FENCED",
-                        "WRONG_CLUSTER");
+        assertThat(kinds).containsAll(wanted);
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same as {@link BlockStoreIT} on a cluster, whose leaders are killed. */
-@Tag("sized")
+@Tag("long")
 class BlockStoreClusterIT {
     @TempDir
     private Path scratch;

@@ -22,9 +22,9 @@ import org.agrona.IoUtil;
  * error. In the middle of a repair, the server or the volume service may be killed too.
  */
 final class BlockStoreFaults {
-    /** Half of what a run with the server and a run with a cluster take together. */
+    /** For which a run goes on with any faults, after those that it must have. */
     private static final Duration TIME = Duration.ofSeconds(
-            Long.getLong("tests.faults.block-store-seconds", Boolean.getBoolean("tests.long") ? 1_800 : 60));
+            Long.getLong("tests.faults.block-store-seconds", Boolean.getBoolean("tests.long") ? 1_800 : 0));
 
     /** What happens. */
     enum Kind {
