@@ -28,7 +28,9 @@ import io.stowage.engine.table.RowTable;
  */
 public final class MoveShares {
     private static final int ROWS_PER_HEARTBEAT = 2_048;
-    private static final int MOVES_PER_HEARTBEAT = 512;
+
+    /** Half of the longest reply that the smallest term of a channel carries. */
+    private static final int MOVES_PER_HEARTBEAT = 256;
 
     private final SteeringTable steering;
     private final PlanTable plan;
