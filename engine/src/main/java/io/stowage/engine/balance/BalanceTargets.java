@@ -100,7 +100,12 @@ public final class BalanceTargets {
             // Above the high-water mark placement gives up spread, and so must a drain.
             highestLevel = Math.max(mean, highWater);
             bound(widths.widest(pool, tier));
-            assign(TopologyOrder.ZONE, start, end, levelFor(TopologyOrder.ZONE, start, end, total, mean), false);
+            assign(
+                    TopologyOrder.ZONE,
+                    start,
+                    end,
+                    levelFor(TopologyOrder.ZONE, start, end, (double) total, mean),
+                    false);
         }
     }
 
