@@ -108,7 +108,7 @@ class MovePropertyTest {
 
     private boolean moves(final int source, final List<Double> targets, final Random random) {
         final List<Integer> others = new ArrayList<>(chunks.keySet());
-        others.remove((Integer) source);
+        others.removeIf(id -> id == source);
         Collections.shuffle(others, random);
         final List<Integer> siblings = others.subList(0, 2);
         final List<Double> loads = fleet.targets(TargetsReplyDecoder.RowsDecoder::loadBytes);

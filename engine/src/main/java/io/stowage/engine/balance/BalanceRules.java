@@ -46,7 +46,7 @@ public final class BalanceRules {
         final boolean isRunning = pools.run(pool, tier, Run.IS_RUNNING) != 0;
         final boolean isStalled = isRunning && idleMs(pool, tier) > patienceMs();
         final boolean isDone =
-                isRunning && !isStalled ? imbalance.isEven() && imbalance.underWay() == 0 : !imbalance.isUneven();
+                (isRunning && !isStalled) ? (imbalance.isEven() && imbalance.underWay() == 0) : !imbalance.isUneven();
         if (isDone) {
             return BalanceState.EVEN;
         } else if (steering.is(Field.IS_PAUSED)) {

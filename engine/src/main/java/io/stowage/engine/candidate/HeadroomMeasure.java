@@ -28,8 +28,6 @@ public final class HeadroomMeasure {
     /** What is assumed of a pool that has no extent yet. */
     private static final int USUAL_WIDTH = 3;
 
-    private static final IntPredicate NOBODY = chunk -> false;
-
     private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
@@ -50,7 +48,7 @@ public final class HeadroomMeasure {
     private final int[] takers = new int[LEVELS];
     private final int[] losable = new int[LEVELS];
     private final WorstDomain worst = new WorstDomain();
-    private IntPredicate isTakenAway = NOBODY;
+    private IntPredicate isTakenAway = chunk -> false;
     private int widest;
     private boolean isFormer;
     private long capacityBytes;
@@ -112,7 +110,7 @@ public final class HeadroomMeasure {
 
     /** Measures a tier of a pool. */
     public void measure(final int pool, final int tier) {
-        measure(pool, tier, NOBODY);
+        measure(pool, tier, chunk -> false);
     }
 
     /** The same as if some chunks, by their rows, had handed over all they hold and were gone. What new data may take is not exact then. */
