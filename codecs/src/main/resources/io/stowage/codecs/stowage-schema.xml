@@ -1335,6 +1335,7 @@
       <field name="lossChunk" id="33" type="uint32" presence="optional" sinceVersion="3" description="Id of a chunk in that domain; 0: no chunk holds anything"/>
       <field name="lossDomain" id="34" type="FailureDomain" presence="optional" sinceVersion="3" description="What would be lost: as configured, and a chunk where that is nothing"/>
       <field name="widest" id="35" type="uint8" presence="optional" sinceVersion="3" description="Segments of the widest extent; 0: none is known"/>
+      <field name="widths" id="36" type="uint64" presence="optional" sinceVersion="3" description="Widths of the extents in use: bit w stands for extents of w segments; 0: none is known, as below level 3 of the rules"/>
     </group>
   </sbe:message>
 

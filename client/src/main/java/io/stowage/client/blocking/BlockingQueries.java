@@ -327,6 +327,17 @@ public sealed class BlockingQueries permits BlockingOperator {
                 .toList();
     }
 
+    /**
+     * Which widths of extents are in use.
+     *
+     * @return one row a pool and tier that has capacity, in the order of {@link #headroom}; none where the server is too old to know.
+     */
+    public List<WidthsRow> extentWidths() {
+        return headroomRows((row, configured) -> new WidthsRow(row.widths(), (int) row.pool(), row.tier())).stream()
+                .filter(row -> row.widths() != HeadroomReplyDecoder.RowsDecoder.widthsNullValue())
+                .toList();
+    }
+
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {
         final HeadroomReplyDecoder reply = new HeadroomReplyDecoder();
         return listing(row -> reader.apply(row, reply.configured()), after -> {

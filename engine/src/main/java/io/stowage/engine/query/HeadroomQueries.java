@@ -14,6 +14,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
@@ -36,6 +37,7 @@ final class HeadroomQueries {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final ExtentWidthTable widths;
     private final HeadroomMeasure headroom;
     private final boolean[] hasCapacity;
     private final IntPredicate isTold;
@@ -49,6 +51,7 @@ final class HeadroomQueries {
         nodes = tables.nodes;
         chunks = tables.chunks;
         space = tables.chunkSpace;
+        widths = tables.extentWidths;
         this.replies = replies;
         this.headroom = headroom;
         hasCapacity = new boolean[pools.capacity() * SpaceClass.TIERS];
@@ -123,7 +126,8 @@ final class HeadroomQueries {
                 .lossMissingBytes(headroom.worstMissingBytes())
                 .lossChunk(lost == RowTable.NONE ? 0 : chunks.id(headroom.chunkAt(lost)))
                 .lossDomain(domain)
-                .widest((short) headroom.widest());
+                .widest((short) headroom.widest())
+                .widths(widths.inUse(pool, tier));
         pools.copyName(
                 pool,
                 replies.buffer(),
