@@ -75,6 +75,18 @@ class ReadingCommandsTest {
         assertThat(asked.at("/today/0/capacityBytes").longValue()).isEqualTo(3 * TIB);
         assertThat(asked.at("/today/0/newBytes").longValue()).isPositive();
         assertThat(replayed.get("today")).isEqualTo(asked.get("today"));
+
+        final JsonNode grown = Cli.run("plan", "--add", "2", "nodes", directory.toString(), "--json")
+                .json()
+                .at("/whatIf/pools/0");
+        assertThat(grown.at("/after/capacityBytes").longValue()).isEqualTo(5 * TIB);
+        assertThat(server.run("plan", "--add", "2 nodes", "--json").json().at("/whatIf/pools/0"))
+                .isEqualTo(grown);
+        assertThat(server.run("plan", "--drain", "n3:10201", "--grow", "1TiB/day")
+                        .text())
+                .contains("take out n3:10201: 1 disk", "1 TiB a day on the disks, all copies counted");
+        assertThat(Cli.run("plan", directory.toString(), "--at", "0").complaint(1))
+                .contains("no state at that point");
     }
 
     @Test

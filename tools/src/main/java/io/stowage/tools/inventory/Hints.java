@@ -82,6 +82,11 @@ public final class Hints {
     /** Made by picocli. */
     public Hints() {}
 
+    /** What {@code --redundancy} tells; null: nothing. */
+    public @Nullable Redundancy redundancy() {
+        return redundancy;
+    }
+
     /** Reads {@code --redundancy}. */
     public static final class RedundancyConverter implements ITypeConverter<Redundancy> {
         /** Made by picocli. */

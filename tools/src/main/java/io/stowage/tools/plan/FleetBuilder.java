@@ -1,10 +1,12 @@
 package io.stowage.tools.plan;
 
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.DiskGoneEncoder;
+import io.stowage.codecs.LeaveOutOfBalanceEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -41,10 +43,14 @@ final class FleetBuilder {
 
     private final LocalEngine local;
     private final Sender operator;
-    private final Map<Integer, List<Holding>> holdingsByWidth = new TreeMap<>();
+    private final Map<Long, List<Holding>> holdingsByWidths = new TreeMap<>();
 
     /** A chunk that was registered. */
-    record Chunk(int id, int node, IpAddresses.Words ip, int port) {}
+    record Chunk(int id, int node, IpAddresses.Words ip, int port) {
+        static Chunk of(final ChunkRow row) {
+            return new Chunk(row.chunk(), row.node(), IpAddresses.parse(row.ip()), row.port());
+        }
+    }
 
     private record Holding(int chunk, int spaceClass, long segments, long bytes) {}
 
@@ -126,7 +132,12 @@ final class FleetBuilder {
         require(local.isolate(operator, chunk.id(), true), chunk);
     }
 
-    /** Makes a chunk REMOVING. Before {@link #report} that is never refused for want of room. */
+    void leaveOut(final Chunk chunk) {
+        final LeaveOutOfBalanceEncoder command = local.begin(new LeaveOutOfBalanceEncoder(), operator);
+        require(local.submit(command.chunk(chunk.id()).on(BooleanType.TRUE).encodedLength()), chunk);
+    }
+
+    /** Makes a chunk REMOVING. That is never refused for want of room. */
     void drain(final Chunk chunk) {
         require(local.removeChunk(operator, chunk.id()), chunk);
     }
@@ -134,7 +145,7 @@ final class FleetBuilder {
     /**
      * Notes thick data on a chunk, for {@link #report}.
      *
-     * @param width segments of its extents; 0: not known.
+     * @param widths of the pool's extents: bit w stands for w segments; 0: not known.
      */
     void hold(
             final Chunk chunk,
@@ -142,23 +153,23 @@ final class FleetBuilder {
             final Priority priority,
             final long segments,
             final long bytes,
-            final int width) {
+            final long widths) {
         if (bytes > 0) {
-            holdingsByWidth
-                    .computeIfAbsent(width, first -> new ArrayList<>())
+            holdingsByWidths
+                    .computeIfAbsent(widths, first -> new ArrayList<>())
                     .add(new Holding(chunk.id(), SpaceClass.of(tier, Provision.THICK, priority), segments, bytes));
         }
     }
 
-    /** Reports all that was noted, once. A report tells widths for all its pools alike, so each width has an extent manager, from id 1 on. */
+    /** Reports all that was noted, once. A report tells widths for all its pools alike, so each set of them has an extent manager, from id 1 on. */
     void report() {
         int id = 0;
-        for (final Map.Entry<Integer, List<Holding>> each : holdingsByWidth.entrySet()) {
+        for (final Map.Entry<Long, List<Holding>> each : holdingsByWidths.entrySet()) {
             report(new Sender(Role.EXTENT_MANAGER, ++id, 1, SESSION_ID), each.getValue(), each.getKey());
         }
     }
 
-    private void report(final Sender em, final List<Holding> holdings, final int width) {
+    private void report(final Sender em, final List<Holding> holdings, final long widths) {
         final String what = "the report of what the disks hold";
         require(local.connectEm(em), what);
         require(local.reportBegin(em, 1), what);
@@ -174,7 +185,7 @@ final class FleetBuilder {
                 .version(1)
                 .checksum(checksum)
                 .rowCount(holdings.size())
-                .widths(width == 0 ? 0 : 1L << width);
+                .widths(widths);
         require(local.submit(end.encodedLength()), what);
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /** Makes a cluster of an inventory, with Stowage's default settings: a pool for each class of disks, and a chunk for each disk that is not out. */
 final class InventoryLoader {
-    private static final String DEFAULT_POOL = "default";
+    static final String DEFAULT_POOL = "default";
     private static final int MAX_POOLS = 1_000;
     private static final int MAX_PORT = 65_535;
 
@@ -106,7 +106,12 @@ final class InventoryLoader {
         final long used = share(Math.max(0, disk.usedBytes()), partCount(disk), part);
         final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
         fleet.hold(
-                chunk, Tier.CAPACITY, Priority.NORMAL, Math.ceilDiv(used, segmentBytes), used, redundancy.segments());
+                chunk,
+                Tier.CAPACITY,
+                Priority.NORMAL,
+                Math.ceilDiv(used, segmentBytes),
+                used,
+                1L << redundancy.segments());
         switch (disk.state()) {
             case UP, OUT -> {}
             case MAINTENANCE -> inMaintenance.add(chunk.node());

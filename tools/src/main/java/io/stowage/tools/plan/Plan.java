@@ -7,12 +7,15 @@ import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.inventory.Hints;
 import io.stowage.tools.inventory.Inventories;
 import io.stowage.tools.inventory.Inventory;
+import io.stowage.tools.journal.PointInLog;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,10 +34,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         description = {
-            "Tell how full a cluster is, what new data may take, and what may be lost. Changes nothing.",
+            "Tell how full a cluster is, and what if it grows, is drained or loses a part. Changes nothing.",
             "It works on a copy of a running server's state, of a data directory's, or on the disks of another system."
         },
         footer = {
+            "",
+            "What-ifs can be combined:",
+            "  stowage plan --of osd-df-tree.json --add 'rack of 20 hosts' --drain rack1",
+            "  stowage plan --lose rack --grow 2TiB/day",
             "",
             "What to save for --of:",
             "  Ceph       ceph osd df tree -f json",
@@ -63,6 +70,17 @@ public final class Plan implements Runnable {
             description = "Files of one other system; their kind is found out.")
     private List<Path> files = new ArrayList<>();
 
+    @Option(
+            names = "--at",
+            paramLabel = "POSITION|TIME",
+            converter = PointInLog.Converter.class,
+            description =
+                    "With DIR: the state at this position, or time as in 2026-11-27T10:15:00Z. Default: the last.")
+    private PointInLog point = PointInLog.END;
+
+    @Mixin
+    private WhatIfOptions whatIf = new WhatIfOptions();
+
     @Mixin(name = "hints")
     private Hints hints = new Hints();
 
@@ -86,14 +104,16 @@ public final class Plan implements Runnable {
             }
         } else if (directory != null) {
             try (Sandbox sandbox =
-                    StateCopy.ofDirectory(directory, Stowage.of(spec).overrides(), terminal)) {
+                    StateCopy.ofDirectory(directory, point, Stowage.of(spec).overrides(), terminal)) {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
-                answer(sandbox, Understood.of("the journal of " + directory + " at " + time, sandbox));
+                answer(
+                        sandbox,
+                        Understood.of("the journal of " + directory + " at " + time, sandbox, hints.redundancy()));
             }
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                answer(sandbox, Understood.of(connection.serverName(), sandbox));
+                answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.redundancy()));
             }
         }
     }
@@ -105,7 +125,14 @@ public final class Plan implements Runnable {
     }
 
     private void answer(final Sandbox sandbox, final Understood understood) {
-        final Page page = new PlanPage(understood, PoolFigures.of(sandbox));
+        final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
+        final Instant now = point.equals(PointInLog.END)
+                ? Instant.now()
+                : Instant.ofEpochMilli(sandbox.local().nowMs());
+        final Page page = whatIf.isAsked()
+                ? new WhatIfPage(
+                        today, Forecast.of(sandbox, today, whatIf, LocalDate.ofInstant(now, ZoneId.systemDefault())))
+                : today;
         final Terminal terminal = Stowage.of(spec).terminal();
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
     }
@@ -119,9 +146,17 @@ public final class Plan implements Runnable {
         if (directory != null && Files.isRegularFile(directory)) {
             throw wrong(directory + " is a file; an inventory is read by --of " + directory);
         }
+        if (directory == null && told.hasMatchedOption("--at")) {
+            throw wrong("--at is a point in a journal; name its data directory");
+        }
+        if (!whatIf.isAsked() && whatIf.speed != null) {
+            throw wrong("--speed is for a what-if; name one, like --balance");
+        }
         for (final OptionSpec hint :
                 Objects.requireNonNull(spec.mixins().get("hints")).options()) {
-            if (files.isEmpty() && told.hasMatchedOption(hint.longestName())) {
+            if (files.isEmpty()
+                    && !hint.longestName().equals("--redundancy")
+                    && told.hasMatchedOption(hint.longestName())) {
                 throw wrong(hint.longestName() + " says how to read the files of --of; name them, or leave it out");
             }
         }

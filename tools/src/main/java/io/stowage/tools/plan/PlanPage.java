@@ -5,14 +5,20 @@ import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Page;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The answer of {@code plan}: first what was understood, then how the pools stand today. */
 record PlanPage(Understood understood, List<PoolFigures> today) implements Page {
     private static final int MIN_WIDTH = 40;
     private static final int MAX_WIDTH = 120;
 
+    static int width(final Look look) {
+        return Math.clamp(look.width(), MIN_WIDTH, MAX_WIDTH);
+    }
+
     @Override
-    public Object json() {
+    public Map<String, @Nullable Object> json() {
         return Json.object(
                 "understood", understood.json(),
                 "today",
@@ -23,16 +29,15 @@ record PlanPage(Understood understood, List<PoolFigures> today) implements Page 
 
     @Override
     public String text(final Look look) {
-        final int width = Math.clamp(look.width(), MIN_WIDTH, MAX_WIDTH);
+        final int width = width(look);
         final List<String> lines = new ArrayList<>(List.of("Understood"));
         lines.addAll(understood.lines(width));
         lines.add("");
-        lines.add("Today" + (understood.disks().isEmpty() ? "" : ", by Stowage's rules")
-                + (understood.isEstimated() ? ", from estimates" : ""));
+        lines.add("Today" + understood.caveat());
         if (today.isEmpty()) {
             lines.add("  no disk has told its size yet");
         }
-        today.forEach(pool -> lines.addAll(PoolWords.of(pool, understood.redundancy(), width)));
+        today.forEach(pool -> lines.addAll(PoolWords.of(pool, understood, width)));
         return String.join("\n", lines);
     }
 }

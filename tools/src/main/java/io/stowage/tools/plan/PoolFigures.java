@@ -21,11 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param diskCount  chunks with capacity there, also those that take nothing.
  * @param fullestPpm fill of its fullest chunk, parts per million.
+ * @param emptiestPpm the same of its emptiest.
  * @param worst      the loss that would be hardest to rebuild.
  * @param worstName  of a chunk in that loss; empty: nothing is stored.
  */
 record PoolFigures(
-        HeadroomRow room, int diskCount, long fullestPpm, String fullestName, LossRow worst, String worstName) {
+        HeadroomRow room,
+        int diskCount,
+        long fullestPpm,
+        String fullestName,
+        long emptiestPpm,
+        LossRow worst,
+        String worstName) {
     private static final double MILLION = 1e6;
 
     /** Of each tier of each pool that has capacity, as the sandbox stands now. */
@@ -49,10 +56,20 @@ record PoolFigures(
                     rows.size(),
                     ppm(row),
                     name(sandbox, fleet, row.chunk()),
+                    rows.stream().mapToLong(PoolFigures::ppm).min().orElseThrow(),
                     worst,
                     name(sandbox, fleet, worst.chunk())));
         }
         return pools;
+    }
+
+    /** Its figures in a list of another sandbox; null where it has no capacity there. */
+    @Nullable
+    PoolFigures in(final List<PoolFigures> others) {
+        return others.stream()
+                .filter(other -> other.room.name().equals(room.name()) && other.room.tier() == room.tier())
+                .findFirst()
+                .orElse(null);
     }
 
     private static long ppm(final SpaceRow row) {
@@ -80,6 +97,8 @@ record PoolFigures(
                 fullestPpm,
                 "fullest",
                 fullestName,
+                "emptiestPpm",
+                emptiestPpm,
                 "newBytes",
                 room.newBytes(),
                 "newNetBytes",

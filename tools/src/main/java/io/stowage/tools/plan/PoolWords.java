@@ -3,7 +3,6 @@ package io.stowage.tools.plan;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.codecs.FailureDomain;
-import io.stowage.codecs.Tier;
 import io.stowage.tools.inventory.Redundancy;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
@@ -16,37 +15,40 @@ final class PoolWords {
     private PoolWords() {}
 
     /** A heading, and a paragraph each on fill, new data and losses. */
-    static List<String> of(final PoolFigures pool, final @Nullable Redundancy redundancy, final int width) {
+    static List<String> of(final PoolFigures pool, final Understood understood, final int width) {
+        final Vocabulary words = understood.words();
         final HeadroomRow room = pool.room();
         return List.of(
-                "  pool " + room.name() + (room.tier() == Tier.CAPACITY ? "" : ", performance tier") + ": "
-                        + Text.count(pool.diskCount(), "disk")
+                "  " + words.title(room) + ": "
+                        + words.disks(pool.diskCount())
                         + (room.chunks() == pool.diskCount()
                                 ? ""
                                 : ", " + Text.count(room.chunks()) + " of them in service")
-                        + " on " + Text.count(room.nodes(), "node"),
-                Text.wrap("    fill      ", fill(pool), width),
-                Text.wrap("    new data  ", newData(pool, redundancy), width),
-                Text.wrap("    loss      ", loss(pool), width));
+                        + " on " + words.nodes(room.nodes()),
+                Text.wrap("    fill      ", fill(pool, words), width),
+                Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width),
+                Text.wrap("    loss      ", loss(pool, words), width));
     }
 
-    private static String fill(final PoolFigures pool) {
+    private static String fill(final PoolFigures pool, final Vocabulary words) {
         final HeadroomRow room = pool.room();
         return Text.bytes(room.allocatedBytes()) + " of " + Text.bytes(room.capacityBytes()) + ", "
                 + Text.percent(room.allocatedBytes(), room.capacityBytes())
                 + (room.allocatedBytes() == 0
                         ? ""
-                        : "; the fullest disk is " + pool.fullestName() + ", "
+                        : "; the fullest " + words.disk() + " is " + pool.fullestName() + ", "
                                 + Text.percent(pool.fullestPpm(), 1_000_000));
     }
 
-    private static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy) {
+    static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy, final Vocabulary words) {
         final HeadroomRow room = pool.room();
         if (redundancy != null && room.nodes() < redundancy.segments()) {
-            return "none: with " + redundancy + " it takes " + Text.count(redundancy.segments(), "node");
+            return "none: with " + redundancy + " it takes " + words.nodes(redundancy.segments());
         }
         if (room.newBytes() == 0) {
-            return room.keptBytes() > 0 ? "none: the rest is kept free for a rebuild" : "none: too few nodes have room";
+            return room.keptBytes() > 0
+                    ? "none: the rest is kept free for a rebuild"
+                    : "none: too few " + words.node() + "s have room";
         }
         return "may take " + Text.bytes(room.newBytes()) + " of the disks"
                 + (redundancy == null
@@ -58,7 +60,7 @@ final class PoolWords {
                         : "; " + Text.bytes(room.keptBytes()) + " more are kept free for a rebuild");
     }
 
-    private static String loss(final PoolFigures pool) {
+    private static String loss(final PoolFigures pool, final Vocabulary words) {
         final HeadroomRow room = pool.room();
         final LossRow worst = pool.worst();
         if (room.allocatedBytes() == 0) {
@@ -67,19 +69,17 @@ final class PoolWords {
         if (worst.widest() == 1) {
             return "data has no second copy: what a lost disk held cannot be rebuilt";
         }
-        final List<String> ways = new ArrayList<>();
-        add(ways, room.losableZones(), "zone");
-        add(ways, room.losableRacks(), "rack");
-        add(ways, room.losableNodes(), "node");
-        add(ways, room.losableChunks(), "disk");
+        final List<String> ways = losable(room, words);
         if (!ways.isEmpty()) {
             return "there is room to rebuild " + String.join(", or ", ways)
                     + (room.losableChunks() > 1 ? ", each before the next is lost" : "")
-                    + (worst.widest() == 0 ? "; on how many nodes the data must stay spread is not known" : "");
+                    + (worst.widest() == 0
+                            ? "; on how many " + words.node() + "s the data must stay spread is not known"
+                            : "");
         }
         if (room.nodes() < worst.widest() || (room.nodes() == worst.widest() && worst.rebuiltBytes() == 0)) {
-            return "what is lost can be rebuilt only on a further node: data is spread over "
-                    + Text.count(worst.widest(), "node");
+            return "what is lost can be rebuilt only on a further " + words.node() + ": data is spread over "
+                    + words.nodes(worst.widest());
         }
         if (worst.missingBytes() == 0) {
             return "the disks in service have too little room to rebuild all after the loss of the largest";
@@ -91,6 +91,16 @@ final class PoolWords {
                 + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
                 + Text.bytes(worst.heldBytes())
                 + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
+    }
+
+    /** Each of them could be lost and rebuilt. */
+    static List<String> losable(final HeadroomRow room, final Vocabulary words) {
+        final List<String> ways = new ArrayList<>();
+        add(ways, room.losableZones(), "zone");
+        add(ways, room.losableRacks(), "rack");
+        add(ways, room.losableNodes(), words.node());
+        add(ways, room.losableChunks(), words.disk());
+        return ways;
     }
 
     private static void add(final List<String> ways, final int count, final String one) {

@@ -18,10 +18,6 @@ import org.agrona.MutableDirectBuffer;
 
 /** An engine that holds a cluster and serves nobody: whatever is done to it changes nothing else. Its clock stands still, so no chunk falls silent. */
 final class Sandbox implements AutoCloseable {
-    /** Nodes and chunks that a plan may add to an engine that was made for it. */
-    private static final int SPARE = 16_384;
-
-    private static final int SPARE_POOLS = 16;
     private static final long SESSION_ID = 1;
 
     /** Any time will do; a fixed one gives the same answers each time. */
@@ -38,20 +34,20 @@ final class Sandbox implements AutoCloseable {
         this.local = local;
     }
 
-    /** An empty cluster by the newest rules, with room for so much and some more. */
+    /** An empty cluster by the newest rules, with room for so much and one more: its memory is taken at once, and costs time. Nothing can be reserved. */
     static Sandbox empty(final int nodes, final int chunks, final int pools) {
-        final int nodeLimit = Math.min(Limits.MAX_CHUNKS, nodes + SPARE);
-        final int chunkLimit = Math.min(Limits.MAX_CHUNKS, chunks + SPARE);
+        final int nodeLimit = Math.min(Limits.MAX_CHUNKS, nodes + 1);
+        final int chunkLimit = Math.min(Limits.MAX_CHUNKS, chunks + 1);
         final int rows = 4 * chunkLimit;
         final Limits limits = new Limits(
                 nodeLimit,
                 3 * nodeLimit,
-                Math.min(1 << 10, pools + SPARE_POOLS),
+                Math.min(1 << 10, pools + 1),
                 chunkLimit,
-                2 * Limits.MAX_SEGMENTS_PER_EXTENT,
+                Math.min(Limits.MAX_EXTENT_MANAGERS, 2 * (pools + 1)),
                 rows,
                 rows,
-                rows);
+                1);
         return new Sandbox(new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS).start(1, 1, 1));
     }
 

@@ -9,6 +9,7 @@ import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Priority;
@@ -45,18 +46,31 @@ final class StateCopy {
     private final Fleet original;
     private final List<ConfigRow> settings;
     private final Map<Integer, List<SpaceRow>> spaceByChunk;
-    private final Map<List<Object>, Integer> widthByPoolAndTier = new HashMap<>();
+    private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
+    private final Set<Integer> leftOut = new HashSet<>();
     private final RulesStatus rules;
-    private final List<HeadroomRow> rooms;
+    private final Set<Integer> gone;
+    private final Map<List<Object>, Long> otherBytes;
 
-    private StateCopy(final BlockingQueries server) {
+    private StateCopy(final BlockingQueries server, final Set<Integer> gone, final Map<List<Object>, Long> otherBytes) {
+        this.gone = gone;
+        this.otherBytes = otherBytes;
         original = Fleet.of(server);
         settings = server.config();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
         rules = server.rules();
-        rooms = tellsWidths() ? server.headroom() : List.of();
-        if (tellsWidths()) {
-            server.worstLosses().forEach(row -> widthByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widest()));
+        if (rules.level() >= RulesLevel.V0_3) {
+            server.extentWidths()
+                    .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widths()));
+            server.moves().balance().pools().stream()
+                    .filter(pool -> pool.leftOutChunks() > 0)
+                    .flatMap(pool -> server.moves().targets(pool.pool(), pool.tier()).stream())
+                    .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
+                    .forEach(row -> leftOut.add(row.chunk()));
+        } else if (tellsWidths()) {
+            server.worstLosses().stream()
+                    .filter(row -> row.widest() > 0)
+                    .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
         }
     }
 
@@ -64,15 +78,20 @@ final class StateCopy {
         return rules.newestLevel() >= RulesLevel.V0_3;
     }
 
-    /** The very state that the snapshots and the journal of a data directory end with, within its limits, raised to the newest rules. To be closed. */
-    static Sandbox ofDirectory(final Path directory, final Map<String, String> overrides, final Terminal terminal) {
+    /** The very state that the snapshots and the journal of a data directory have at a point, within its limits, raised to the newest rules. To be closed. */
+    static Sandbox ofDirectory(
+            final Path directory,
+            final PointInLog point,
+            final Map<String, String> overrides,
+            final Terminal terminal) {
         final Limits limits =
                 ServerSettings.limits(JournalDirectory.settings(JournalDirectory.require(directory), overrides));
-        final Engine engine = ReplayedState.at(directory, limits, PointInLog.END, true, terminal)
-                .engine();
+        final Engine engine =
+                ReplayedState.at(directory, limits, point, true, terminal).engine();
         if (!engine.isStarted()) {
             engine.close();
-            throw new ToolException(directory + " holds no state yet");
+            throw new ToolException(
+                    directory + " holds no state " + (point.equals(PointInLog.END) ? "yet" : "at that point"));
         }
         final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
         noteLevel(engine.level(), sandbox.notes());
@@ -87,14 +106,35 @@ final class StateCopy {
      * whose the bytes are, so all are thick and belong to made-up extent managers. To be closed.
      */
     static Sandbox ofServer(final BlockingQueries server) {
-        final StateCopy copy = new StateCopy(server);
-        final Fleet fleet = copy.original;
+        final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
+        final List<HeadroomRow> rooms = copy.tellsWidths() ? server.headroom() : List.of();
+        final Sandbox sandbox = copy.build(0);
+        copy.note(sandbox.notes());
+        copy.noteOtherRoom(rooms, sandbox);
+        return sandbox;
+    }
+
+    /**
+     * The same of a sandbox, with no licence in the way. To be closed.
+     *
+     * @param spare nodes and chunks that can be added to the copy.
+     * @param gone  ids of chunks that the copy does not have.
+     * @param bytes that chunks hold in the copy, by id and tier, where that is not what they hold now.
+     */
+    static Sandbox of(
+            final Sandbox original, final int spare, final Set<Integer> gone, final Map<List<Object>, Long> bytes) {
+        final Sandbox sandbox = new StateCopy(original.queries(), gone, bytes).build(spare);
+        sandbox.diskNames().putAll(original.diskNames());
+        return sandbox;
+    }
+
+    private Sandbox build(final int spare) {
         final Sandbox sandbox = Sandbox.empty(
-                fleet.nodes().size(), fleet.chunks().size(), fleet.pools().size());
+                original.nodes().size() + spare,
+                original.chunks().size() + spare,
+                original.pools().size());
         try {
-            copy.fill(new FleetBuilder(sandbox));
-            copy.note(sandbox.notes());
-            copy.noteOtherRoom(sandbox);
+            fill(new FleetBuilder(sandbox));
             return sandbox;
         } catch (final RuntimeException e) {
             sandbox.close();
@@ -114,6 +154,9 @@ final class StateCopy {
         original.chunks().forEach(row -> addresses.add(row.ip() + ' ' + row.port()));
         final Set<Integer> inMaintenance = new TreeSet<>();
         for (final ChunkRow row : original.chunks()) {
+            if (gone.contains(row.chunk())) {
+                continue;
+            }
             final FleetBuilder.Chunk chunk = fleet.chunk(
                     row.chunk(), IpAddresses.parse(row.ip()), port(row, addresses), original.poolName(row.pool()));
             copySpace(fleet, row, chunk);
@@ -149,18 +192,21 @@ final class StateCopy {
         final Map<Tier, Long> capacities = new EnumMap<>(Tier.class);
         for (final SpaceRow space : spaceByChunk.getOrDefault(row.chunk(), List.of())) {
             capacities.put(space.tier(), space.capacity());
-            final long prioritized = space.thickPrioritized()
-                    + space.thickPendingPrioritized()
-                    + space.thickRxPrioritized()
-                    + space.thinUsedPrioritized()
-                    + space.thinNewFreshPrioritized()
-                    + space.thinNewAgingPrioritized()
-                    + space.thinPendingPrioritized()
-                    + space.thinRxPrioritized();
-            final int width = widthByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0);
-            final long normal = space.allocated() - prioritized;
-            fleet.hold(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, width);
-            fleet.hold(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, width);
+            final long bytes = otherBytes.getOrDefault(List.<Object>of(row.chunk(), space.tier()), space.allocated());
+            final long prioritized = Math.min(
+                    bytes,
+                    space.thickPrioritized()
+                            + space.thickPendingPrioritized()
+                            + space.thickRxPrioritized()
+                            + space.thinUsedPrioritized()
+                            + space.thinNewFreshPrioritized()
+                            + space.thinNewAgingPrioritized()
+                            + space.thinPendingPrioritized()
+                            + space.thinRxPrioritized());
+            final long widths = widthsByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0L);
+            final long normal = bytes - prioritized;
+            fleet.hold(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, widths);
+            fleet.hold(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
         }
         if (row.health() != Health.INITIALIZING) {
             fleet.keepAlive(chunk, capacities, row.health() == Health.WARNING);
@@ -172,7 +218,10 @@ final class StateCopy {
         return Math.max(1, Math.round((double) space.segments() * bytes / Math.max(1, space.allocated())));
     }
 
-    private static void copyState(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+    private void copyState(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+        if (leftOut.contains(row.chunk())) {
+            fleet.leaveOut(chunk);
+        }
         if (row.adminState() == AdminState.REMOVING) {
             fleet.drain(chunk);
         }
@@ -191,7 +240,7 @@ final class StateCopy {
                 .flatMap(List::stream)
                 .anyMatch(space -> space.allocated() != space.thick())) {
             notes.add(
-                    "Thin and reserved space counts as thick, with the bytes that it takes now; the data directory gives an exact copy.");
+                    "Thin and reserved space counts as thick, with the bytes that it takes now; the data directory tells today's state exactly.");
         }
         if (!tellsWidths()) {
             notes.add(
@@ -200,8 +249,8 @@ final class StateCopy {
         noteLevel(rules.level(), notes);
     }
 
-    /** A server tells only its widest extents. Where too few nodes are left for those, narrower ones may still fit. */
-    private void noteOtherRoom(final Sandbox sandbox) {
+    /** Below level 3 of the rules a server tells only its widest extents, and it may count thin data otherwise than the copy. */
+    private void noteOtherRoom(final List<HeadroomRow> rooms, final Sandbox sandbox) {
         for (final HeadroomRow copied : sandbox.queries().headroom()) {
             rooms.stream()
                     .filter(room -> room.name().equals(copied.name()) && room.tier() == copied.tier())
@@ -209,7 +258,7 @@ final class StateCopy {
                     .forEach(room -> sandbox.notes()
                             .add("In pool " + room.name() + ", " + room.tier() + ", the server lets new data take "
                                     + Text.bytes(room.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
-                                    + ": it knows only the widest extents."));
+                                    + '.'));
         }
     }
 

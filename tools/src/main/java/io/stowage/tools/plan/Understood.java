@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What a plan starts from, as it is told before any answer.
  *
  * @param source     the system of an inventory, or which of Stowage's states it is.
- * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many.
+ * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many, unless one is told.
  * @param disks      of an inventory; none for Stowage's own state.
  */
 record Understood(
@@ -48,7 +48,7 @@ record Understood(
                         .toList());
     }
 
-    static Understood of(final String source, final Sandbox sandbox) {
+    static Understood of(final String source, final Sandbox sandbox, final @Nullable Redundancy redundancy) {
         final ClusterStatus status = sandbox.queries().status();
         final List<String> notes = new ArrayList<>(sandbox.notes());
         if (status.eligible() < status.chunks()) {
@@ -63,9 +63,18 @@ record Understood(
                 status.chunks(),
                 status.capacityBytes() + status.performanceBytes(),
                 status.capacityAllocated() + status.performanceAllocated(),
-                null,
+                redundancy,
                 List.of(),
                 notes);
+    }
+
+    Vocabulary words() {
+        return Vocabulary.of(source);
+    }
+
+    /** What stands behind a heading over the engine's answers. */
+    String caveat() {
+        return (disks.isEmpty() ? "" : ", by Stowage's rules") + (isEstimated() ? ", from estimates" : "");
     }
 
     boolean isEstimated() {
@@ -73,10 +82,10 @@ record Understood(
     }
 
     List<String> lines(final int width) {
-        final String summary = source + ": " + Text.count(nodeCount, "node")
+        final String summary = source + ": " + words().nodes(nodeCount)
                 + (rackCount == 0 ? "" : " in " + Text.count(rackCount, "rack"))
                 + (zoneCount == 0 ? "" : " in " + Text.count(zoneCount, "zone"))
-                + ", " + Text.count(diskCount, "disk") + ", " + (isEstimated() ? "about " : "")
+                + ", " + words().disks(diskCount) + ", " + (isEstimated() ? "about " : "")
                 + Text.bytes(capacityBytes)
                 + (capacityBytes < 1e12 ? "" : String.format(Locale.ROOT, " (%,.1f TB)", capacityBytes / 1e12))
                 + (!disks.isEmpty() && disks.stream().allMatch(disk -> disk.usedBytes() == Disk.UNKNOWN)

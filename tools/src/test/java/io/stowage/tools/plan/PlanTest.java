@@ -18,6 +18,7 @@ import io.stowage.tools.inventory.Hints;
 import io.stowage.tools.inventory.Inventories;
 import io.stowage.tools.inventory.Inventory;
 import io.stowage.tools.inventory.Place;
+import io.stowage.tools.journal.PointInLog;
 import io.stowage.tools.output.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -142,8 +143,8 @@ class PlanTest {
                 chunks.add(chunk);
                 if (i > 0) {
                     fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, (i + 4) * TIB, Tier.PERFORMANCE, TIB), i == 1);
-                    fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, i < 9 ? 3 : 2);
-                    fleet.hold(chunk, Tier.PERFORMANCE, Priority.PRIORITIZED, 4, 1L << 30, 2);
+                    fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, i < 9 ? 1 << 3 | 1 << 9 : 1 << 2);
+                    fleet.hold(chunk, Tier.PERFORMANCE, Priority.PRIORITIZED, 4, 1L << 30, 1 << 2);
                 }
             }
             fleet.lose(chunks.get(2));
@@ -151,6 +152,7 @@ class PlanTest {
             fleet.drain(chunks.get(4));
             fleet.isolate(chunks.get(5));
             fleet.maintenance(chunks.get(9).node(), true);
+            fleet.leaveOut(chunks.get(6));
             fleet.report();
             final BlockingQueries server = original.queries();
             assertThat(server.chunks())
@@ -163,6 +165,11 @@ class PlanTest {
                 assertThat(copy.queries().nodes()).isEqualTo(server.nodes());
                 assertThat(copy.queries().chunks()).isEqualTo(server.chunks());
                 assertThat(copy.queries().space()).isEqualTo(server.space());
+                assertThat(copy.queries().extentWidths())
+                        .isEqualTo(server.extentWidths())
+                        .anyMatch(row -> row.widths() == (1 << 3 | 1 << 9));
+                assertThat(copy.queries().moves().balance().pools())
+                        .isEqualTo(server.moves().balance().pools());
                 assertThat(PoolFigures.of(copy)).hasSize(4).isEqualTo(PoolFigures.of(original));
             }
         }
@@ -188,12 +195,13 @@ class PlanTest {
                 false,
                 false);
 
-        try (Sandbox sandbox = StateCopy.ofDirectory(scratch, Map.of(), silent);
+        try (Sandbox sandbox = StateCopy.ofDirectory(scratch, PointInLog.END, Map.of(), silent);
                 Sandbox copy = StateCopy.ofServer(sandbox.queries())) {
             assertThat(sandbox.local().engine().level()).isEqualTo(RulesLevel.NEWEST);
             assertThat(sandbox.notes()).singleElement().asString().contains("level 1");
             assertThat(String.join("\n", copy.notes()))
-                    .contains("Thin and reserved", "it knows only the widest extents");
+                    .contains("Thin and reserved")
+                    .doesNotContain("and the copy");
             assertThat(copy.queries().space())
                     .map(SpaceRow::allocated)
                     .isEqualTo(sandbox.queries().space().stream()

@@ -48,6 +48,7 @@ final class JsonFacts {
             journal diff          | DIRECTORY 0
             journal what-if       | DIRECTORY --set PLACEMENT_CHOICES=1
             explain               | --dir DIRECTORY --em 1000 --space-version 1
+            plan                  | SERVER --add node --lose disk --grow 1TiB/day
             init                  | --dir ROOT/another
             """.lines().toList();
 

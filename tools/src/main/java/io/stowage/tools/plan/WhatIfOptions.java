@@ -1,0 +1,113 @@
+package io.stowage.tools.plan;
+
+import io.stowage.tools.ToolException;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The what-ifs of {@code plan}, as they were typed. A mixin. */
+public final class WhatIfOptions {
+    @Option(
+            names = "--add",
+            paramLabel = "WHAT",
+            parameterConsumer = Phrase.class,
+            description =
+                    "What if this is added: 'rack of 20 nodes', '4 nodes to rack2', '2 nodes with 12x8TB', '2 disks to each node'."
+                            + " Like the existing ones, unless sizes are told. May be repeated.")
+    List<String> additions = new ArrayList<>();
+
+    @Option(
+            names = "--drain",
+            paramLabel = "NAMES",
+            parameterConsumer = Phrase.class,
+            description =
+                    "What if these disks, nodes, racks or zones are emptied and taken out: 'n1,n2', 'osd.4', 'rack r1', 'old-*'.")
+    List<String> drains = new ArrayList<>();
+
+    @Option(
+            names = "--lose",
+            paramLabel = "NAMES",
+            parameterConsumer = Phrase.class,
+            description =
+                    "What if they fail for good, all at once. A plain 'disk', 'node', 'rack' or 'zone' is the one that holds most.")
+    List<String> losses = new ArrayList<>();
+
+    @Option(
+            names = "--grow",
+            paramLabel = "RATE",
+            parameterConsumer = Phrase.class,
+            description =
+                    "Until when the room lasts at this growth, like 2TiB/day: before redundancy where that is known."
+                            + " '2TiB/day raw' is with all copies.")
+    @Nullable
+    String growth;
+
+    @Option(names = "--balance", description = "What if the disks are evened out, and nothing else changes.")
+    boolean balances;
+
+    @Option(
+            names = "--speed",
+            paramLabel = "RATE",
+            parameterConsumer = Phrase.class,
+            description = "What one disk reads and writes for moves, for the estimate of time. Default: 50MiB/s.")
+    @Nullable
+    String speed;
+
+    /** Made by picocli. */
+    public WhatIfOptions() {}
+
+    boolean isAsked() {
+        return balances || growth != null || !additions.isEmpty() || !drains.isEmpty() || !losses.isEmpty();
+    }
+
+    long bytesPerSecond() {
+        try {
+            return Rate.read(speed == null ? "50MiB/s" : speed).bytesIn(1);
+        } catch (final IllegalArgumentException wrong) {
+            throw new ToolException(
+                    "--speed '" + speed + "' cannot be used: " + wrong.getMessage() + "; an example is 100MB/s", wrong);
+        }
+    }
+
+    /** Takes the words up to the next option or the path of a directory as one value, so that it needs no quotes. */
+    public static final class Phrase implements IParameterConsumer {
+        /** Made by picocli. */
+        public Phrase() {}
+
+        @Override
+        @SuppressWarnings("JdkObsolete")
+        public void consumeParameters(final Stack<String> words, final ArgSpec option, final CommandSpec command) {
+            final String name = ((OptionSpec) option).longestName();
+            final List<String> taken = new ArrayList<>();
+            while (!words.isEmpty()
+                    && !words.peek().startsWith("--")
+                    && !words.peek().equals("-h")
+                    && (taken.isEmpty() || !isDirectory(words.peek()))) {
+                taken.add(words.pop());
+            }
+            final String phrase = String.join(" ", taken);
+            if (phrase.isBlank()) {
+                throw new ParameterException(command.commandLine(), name + " needs " + option.paramLabel());
+            }
+            if (option.isMultiValue()) {
+                option.<List<String>>getValue().add(phrase);
+            } else if (option.getValue() == null) {
+                option.setValue(phrase);
+            } else {
+                throw new ParameterException(command.commandLine(), name + " is told twice; tell it once");
+            }
+        }
+
+        private static boolean isDirectory(final String word) {
+            return word.contains("/") && new File(word).isDirectory();
+        }
+    }
+}
