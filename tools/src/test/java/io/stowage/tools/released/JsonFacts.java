@@ -35,7 +35,6 @@ final class JsonFacts {
             em show               | SERVER 1000
             em slots              | SERVER
             recover status        | SERVER
-            plan                  | SERVER
             config set            | SERVER HIGH_WATER_PPM 80%
             config show           | SERVER
             config describe       | SERVER HIGH_WATER_PPM
