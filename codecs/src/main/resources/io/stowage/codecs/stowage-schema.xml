@@ -1180,6 +1180,7 @@
       <field name="refusedChunk" id="44" type="uint32" presence="optional" sinceVersion="3" description="The chunk of that segment"/>
       <field name="refusedResult" id="45" type="ResultCode" presence="optional" sinceVersion="3" description="The refusal"/>
       <field name="refusedReason" id="46" type="Reason" presence="optional" sinceVersion="3" description="Its reason"/>
+      <field name="chunkNarrowest" id="47" type="uint8" presence="optional" sinceVersion="3" description="Segments of the narrowest extent that it may have on the chunk that was asked for; 0: not known, or it has none"/>
     </group>
   </sbe:message>
 

@@ -1,5 +1,6 @@
 package io.stowage.engine.query;
 
+import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.EmsQueryDecoder;
@@ -40,6 +41,7 @@ final class ExtentManagerQueries {
     private final ConfigTable config;
     private final SpaceRowTable spaceRows;
     private final ReservationTable reservations;
+    private final ExtentWidthTable widths;
     private final ExtentManagerSilence silence;
     private final LeavingSegments leaving;
     private final IntPredicate isUsed;
@@ -58,6 +60,7 @@ final class ExtentManagerQueries {
         config = tables.config;
         spaceRows = tables.spaceRows;
         reservations = tables.reservations;
+        widths = tables.extentWidths;
         silence = new ExtentManagerSilence(tables);
         leaving = new LeavingSegments(tables);
         this.replies = replies;
@@ -104,7 +107,8 @@ final class ExtentManagerQueries {
                         .silentMs(silence.silentMs(em, query.timestampMs()))
                         .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()))
                         .chunkSegments(chunk == RowTable.NONE ? 0 : segmentsOn(em, chunk))
-                        .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk));
+                        .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk))
+.chunkNarrowest((short) (chunk == RowTable.NONE ? 0 : narrowestOn(em, chunk)));
                 leaving.encode(rows, em);
                 encodeMoves(rows, em, query.timestampMs());
                 left--;
@@ -166,6 +170,25 @@ final class ExtentManagerQueries {
             sum += row == RowTable.NONE ? 0 : (long) spaceRows.segments(row) + spaceRows.rxSegments(row);
         }
         return sum;
+    }
+
+    /** Widths are known by pool and tier: any of them may stand on the chunk. */
+    private int narrowestOn(final int em, final int chunk) {
+        long all = 0;
+        for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
+            boolean holds = spaceRows.find(em, chunk, spaceClass) != RowTable.NONE;
+            for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT && !holds; slot++) {
+                holds = ems.version(em, slot) != 0 && reservations.find(em, slot, chunk, spaceClass) != RowTable.NONE;
+            }
+            if (holds) {
+                final int row = widths.find(em, chunks.pool(chunk), SpaceClass.tier(spaceClass));
+                if (row == RowTable.NONE) {
+                    return 0;
+                }
+                all |= widths.reported(row) | widths.newest(row) | widths.before(row);
+            }
+        }
+        return all == 0 ? 0 : Long.numberOfTrailingZeros(all);
     }
 
     private long reservedBytesOn(final int em, final int chunk) {
