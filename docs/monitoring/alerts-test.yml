@@ -106,3 +106,20 @@ tests:
             exp_annotations:
               summary: Stowage has found CHUNK_REMOVING for 12 hours
               action: "Run: stowage health"
+
+  - name: Balance was paused, and forgotten
+    interval: 5m
+    input_series:
+      - series: 'stowage_balance_state{pool="default",tier="capacity",state="paused"}'
+        values: "1x900"
+    alert_rule_test:
+      - alertname: StowageBalancePaused
+        eval_time: 1d
+        exp_alerts: []
+      - alertname: StowageBalancePaused
+        eval_time: 73h
+        exp_alerts:
+          - exp_labels: {severity: warning, pool: default, tier: capacity}
+            exp_annotations:
+              summary: Pool default has been uneven on its capacity tier for three days, and balance is paused
+              action: "Run: stowage rebalance preview, and then: stowage rebalance resume"

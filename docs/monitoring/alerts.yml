@@ -106,6 +106,15 @@ groups:
         annotations:
           summary: "Pool {{ $labels.pool }} will be full within a week"
           action: "Add chunks"
+      # A pause is no finding, and is easily forgotten.
+      - alert: StowageBalancePaused
+        expr: max by (pool, tier) (stowage_balance_state{state="paused"}) == 1
+        for: 3d
+        labels:
+          severity: warning
+        annotations:
+          summary: "Pool {{ $labels.pool }} has been uneven on its {{ $labels.tier }} tier for three days, and balance is paused"
+          action: "Run: stowage rebalance preview, and then: stowage rebalance resume"
       - alert: StowageNetworkPoor
         expr: max(stowage_nodes_poor + stowage_nodes_behind_uplinks) > 0
         for: 1m

@@ -1,5 +1,9 @@
 package io.stowage.server.admin;
 
+import io.stowage.server.health.Moves;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.client.blocking.BalanceRow;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
@@ -88,6 +92,30 @@ final class ClusterPage {
             page.add(Metrics.POOL_LOSABLE, row.losableBricks(), pool, tier, "brick");
             page.add(Metrics.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
             page.add(Metrics.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
+        }
+    }
+
+    /** Nothing below level 3 of the rules. */
+    void addMoves() {
+        final Moves moves = Moves.of(state, state.status(), state.config());
+        final Map<Integer, String> names = new HashMap<>();
+        state.pools().forEach(row -> names.put(row.pool(), row.name()));
+        for (final BalanceRow row : moves.pools()) {
+            final String pool = names.get(row.pool());
+            if (pool == null) {
+                continue;
+            }
+            final String tier = lower(row.tier());
+            for (final BalanceState each : EnumSet.complementOf(EnumSet.of(BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
+                page.add(Metrics.BALANCE_STATE, row.state() == each ? 1 : 0, pool, tier, lower(each));
+            }
+            page.add(Metrics.BALANCE_TO_MOVE, row.state() == BalanceState.EVEN ? 0 : row.toMoveBytes() + row.underWayBytes(), pool, tier);
+            page.add(Metrics.BALANCE_MOVED, row.movedBytes(), pool, tier);
+            final long leftBytes = moves.drains().stream()
+                    .filter(drain -> drain.pool() == row.pool() && drain.tier() == row.tier())
+                    .mapToLong(DrainRow::leftBytes)
+                    .sum();
+            page.add(Metrics.DRAIN_LEFT, leftBytes, pool, tier);
         }
     }
 

@@ -94,6 +94,7 @@ final class HostMetrics {
                 state.addCluster();
                 state.addEms();
                 state.addPools();
+                state.addMoves();
             }
             state.addChunks(scope);
             page.addAll(read);

@@ -1,5 +1,8 @@
 package io.stowage.server.admin;
 
+import java.util.Set;
+import io.stowage.codecs.RebalanceQueryEncoder;
+import io.stowage.codecs.DrainQueryEncoder;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.codecs.CommandHeaderEncoder;
@@ -21,8 +24,11 @@ import org.agrona.MutableDirectBuffer;
 final class StateReader {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** To measure the pools the engine looks at every chunk in one turn. The result is told again for so much longer than that took. */
+    /** To measure or plan the pools the engine looks at every chunk in one turn. The result is told again for so much longer than that took. */
     private static final int REST = 100;
+
+    private static final Set<Integer> OF_POOLS = Set.of(
+            HeadroomQueryEncoder.TEMPLATE_ID, RebalanceQueryEncoder.TEMPLATE_ID, DrainQueryEncoder.TEMPLATE_ID);
 
     private final StateQueries queries;
     private final Map<ByteBuffer, DirectBuffer> poolReplies = new HashMap<>();
@@ -40,7 +46,7 @@ final class StateReader {
         final Map<ByteBuffer, DirectBuffer> replies = new HashMap<>();
         return BlockingQueries.over((frame, length) -> {
             final ByteBuffer query = address(frame, length, cluster);
-            return new MessageHeaderDecoder().wrap(frame, 0).templateId() == HeadroomQueryEncoder.TEMPLATE_ID
+            return OF_POOLS.contains(new MessageHeaderDecoder().wrap(frame, 0).templateId())
                     ? poolReplies.computeIfAbsent(query, first -> measurePools(frame, length))
                     : replies.computeIfAbsent(query, first -> ask(frame, length));
         });

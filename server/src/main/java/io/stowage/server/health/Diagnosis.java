@@ -61,6 +61,7 @@ public record Diagnosis(List<Finding> findings) {
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
             addRoom(findings, seen);
+            BalanceFindings.add(findings, seen);
         }
         findings.sort(Comparator.comparing(Finding::level).reversed());
         return new Diagnosis(List.copyOf(findings));

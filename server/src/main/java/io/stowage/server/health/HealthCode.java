@@ -112,17 +112,17 @@ public enum HealthCode {
     /** Removals under way. */
     CHUNK_REMOVING(
             "Chunks are being removed, and extent managers move their segments away.",
-            "wait, and keep their daemons running; 'stowage recover status' shows the copies",
+            "wait, and keep their daemons running; 'stowage rebalance status' shows how far it is",
             Level.WARN),
     /** Removals that stand still. */
     REMOVAL_STUCK(
-            "Chunks are being removed, and an extent manager that has something there is silent, or runs no copy.",
+            "Chunks are being removed, and an extent manager that has something there is silent or runs no copy, or nothing has left them for five minutes.",
             "start the extent manager if it is silent; else its log says why it moves nothing. Add chunks if there is no room elsewhere; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
             Level.WARN),
     /** Removals that wait for the operator. */
     CHUNK_EMPTIED(
             "Chunks that are being removed hold nothing any more.",
-            "'stowage chunk complete-removal CHUNK', or once more the command that began to replace or remove it; then the disk may be pulled",
+            "'stowage chunk complete-removal CHUNK', or once more the command that began to replace or remove it; then the disk may be pulled. A drained node goes with 'stowage node remove'",
             Level.WARN),
     /** Chunks that complain. */
     CHUNK_FAULTY(
@@ -193,6 +193,11 @@ public enum HealthCode {
     POOL_FULL(
             "95 % of what a tier of a pool can take is allocated: new data is refused, or will be soon.",
             "add chunks, or free space", Level.ERROR),
+    /** Uneven pools that stay so. */
+    BALANCE_STUCK(
+            "The chunks of a pool are unevenly full, and balance has moved nothing for minutes, or cannot run. Not told while it is paused, outside its window, or waits for the topology to settle.",
+            "'stowage rebalance status' tells why, and what helps; 'stowage rebalance pause' if the pool may stay so",
+            Level.WARN),
     /** Nothing may be lost. */
     REBUILD_IMPOSSIBLE(
             "If another chunk of the pool were lost, or what `REBUILD_HEADROOM` names, not all of it could be rebuilt. Not told of a pool that has no more nodes than an extent has segments: it never could.",

@@ -1,5 +1,8 @@
 package io.stowage.server.health;
 
+import java.util.Optional;
+import io.stowage.client.blocking.DrainRow;
+import java.util.Comparator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HoldingRow;
 import io.stowage.client.blocking.NodeRow;
@@ -13,8 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Chunks that are lost or being removed: what is left on them, who must move it, and the next step. */
 final class LeavingFindings {
+    /** Extent managers report each minute, and a large segment takes some to copy. */
+    private static final long STALLED_MS = 300_000;
+
     private final Observation seen;
     private final Holdings holdings;
+    private final Blockers blockers;
 
     /** While reports are outstanding, a chunk on which nothing is counted may hold anything. */
     private final boolean isAllCounted;
@@ -22,6 +29,7 @@ final class LeavingFindings {
     private LeavingFindings(final Observation seen) {
         this.seen = seen;
         holdings = seen.holdings();
+        blockers = new Blockers(seen.moves().movers(), seen.recovery(), seen.obstacles(), seen.troubles(), seen.moves().hasSlots());
         isAllCounted = seen.emsThatOweReports().isEmpty()
                 && seen.troubles().stream().noneMatch(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED);
     }
@@ -114,40 +122,51 @@ final class LeavingFindings {
         final List<HoldingRow> holders = holdings.ems().stream()
                 .filter(em -> left.segments() > 0 ? em.segmentsOnRemoving() > 0 : em.reservedOnLeaving() > 0)
                 .toList();
+        final boolean hasSegments = left.segments() > 0;
+        final long stalledMs = seen.moves().drains().stream()
+                .filter(row -> row.leftBytes() > 0 && row.idleMs() >= STALLED_MS)
+                .mapToLong(DrainRow::idleMs)
+                .max()
+                .orElse(0);
         final List<Concern> idle = holders.stream()
-                .map(em -> new Concern("extent manager", em.em(), "", whyIdle(em, left.segments() > 0)))
+                .map(em -> new Concern("extent manager", em.em(), "", whyIdle(em, hasSegments, stalledMs > 0)))
                 .filter(em -> !em.detail().isEmpty())
                 .toList();
         if (idle.isEmpty()) {
             findings.add(of(HealthCode.CHUNK_REMOVING, summary, chunks));
             return;
         }
-        final Finding stuck = Finding.of(
-                HealthCode.REMOVAL_STUCK,
-                summary + "; "
-                        + (idle.size() == 1
-                                ? "extent manager "
-                                        + Integer.toUnsignedString(
-                                                idle.getFirst().id()) + ' '
-                                        + idle.getFirst().detail()
-                                : Figures.count(idle.size(), "extent manager") + " move nothing"),
-                Stream.concat(concerns(chunks).stream(), idle.stream()).toList());
-        findings.add(left.segments() > 0 ? stuck : stuck.withHint(reservationHint()));
+        findings.add(Finding.of(
+                        HealthCode.REMOVAL_STUCK,
+                        summary + (stalledMs == 0 ? "" : ", none moved for " + Figures.duration(stalledMs)) + "; "
+                                + (idle.size() == 1
+                                        ? "extent manager " + Integer.toUnsignedString(idle.getFirst().id()) + ' ' + idle.getFirst().detail()
+                                        : Figures.count(idle.size(), "extent manager") + " move nothing"),
+                        Stream.concat(concerns(chunks).stream(), idle.stream()).toList())
+                .withHint(hasSegments ? remedy(idle) : reservationHint()));
     }
 
     /** Empty: it is at work, as far as the server can tell. */
-    private String whyIdle(final HoldingRow em, final boolean hasSegments) {
+    private String whyIdle(final HoldingRow em, final boolean hasSegments, final boolean isStalled) {
         if (!em.hasReported()) {
             return "has never reported";
         }
-        for (final ObstacleRow obstacle : seen.obstacles()) {
-            if (obstacle.em() == em.em() && obstacle.silentMs() > 0) {
-                return "has been silent for " + Figures.duration(obstacle.silentMs());
-            }
+        final Optional<Blocker> blocker = blockers.find(em.em(), hasSegments);
+        final boolean copies = seen.recovery().stream().anyMatch(row -> row.em() == em.em() && row.repositions() > 0);
+        final boolean isBusy = blockers.silentMs(em.em()) == 0 && (copies || blocker.filter(Blocker::passes).isPresent());
+        if (isBusy && !isStalled) {
+            return "";
         }
-        final boolean copies = seen.recovery().stream()
-                .anyMatch(row -> row.em() == em.em() && row.repositions() + row.waitingForSlot() > 0);
-        return copies || !hasSegments ? "" : "runs no copy";
+        return blocker.map(Blocker::detail).orElse(copies ? "runs copies, and reports no progress" : "runs no copy");
+    }
+
+    /** Of the gravest cause. */
+    private String remedy(final List<Concern> idle) {
+        return idle.stream()
+                .flatMap(em -> blockers.find(em.id(), true).stream())
+                .min(Comparator.comparing(Blocker::cause))
+                .map(blocker -> blocker.text() + ": " + blocker.remedy() + "; 'stowage chunk cancel-removal CHUNK' keeps the chunk")
+                .orElse(HealthCode.REMOVAL_STUCK.hint());
     }
 
     private void addEmptied(final List<Finding> findings) {

@@ -1,5 +1,7 @@
 package io.stowage.server.health;
 
+import io.stowage.codecs.Tier;
+import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
@@ -31,6 +33,7 @@ import java.util.List;
  * @param holdings     of extent managers, and of chunks that are lost or being removed.
  * @param extent       that a chunk must be able to take.
  * @param usable       extents that still fit into each tier of each pool.
+ * @param moves        of balance and drains.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 public record Observation(
@@ -48,6 +51,7 @@ public record Observation(
         Holdings holdings,
         ExtentSize extent,
         List<UsableRoomRow> usable,
+        Moves moves,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
     public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
@@ -57,12 +61,15 @@ public record Observation(
         // Most clusters are well most of the time, and thousands of rows cost time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> troubles = state.troubles();
-        final ExtentSize extent = ExtentSize.of(state.config());
+        final List<ConfigRow> config = state.config();
+        final ExtentSize extent = ExtentSize.of(config);
+        final Moves moves = Moves.of(state, status, config);
         final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
                 && status.removing() == 0
+&& moves.blocked().isEmpty()
                 && state.readChunks(row -> isOdd(row, extent) ? row.chunk() : null)
                         .isEmpty();
         final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
@@ -81,6 +88,7 @@ public record Observation(
                 Holdings.of(state, fleet),
                 extent,
                 state.usableRoom(),
+moves,
                 fleet);
     }
 
@@ -103,6 +111,12 @@ public record Observation(
                                         && row.extentsOfTwo() == 0));
     }
 
+    /** As in {@code pool default (CAPACITY tier)}. */
+    public String place(final int pool, final Tier tier) {
+        final String name = headroom.stream().filter(row -> row.pool() == pool).map(HeadroomRow::name).findFirst().orElse(Integer.toString(pool));
+        return "pool " + name + " (" + tier + " tier)";
+    }
+
     /** With all chunks and nodes, whether they are well or not. */
     public Observation withFleet(final BlockingQueries state) {
         return fleet != Fleet.NONE
@@ -121,7 +135,8 @@ public record Observation(
                         obstacles,
                         holdings,
                         extent,
-                        usable,
+usable,
+moves,
                         Fleet.of(state));
     }
 }

@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.health.Moves;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
@@ -77,6 +78,7 @@ class DiagnosisTest {
                     holdings,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    Moves.NONE,
                     fleet));
         }
     }

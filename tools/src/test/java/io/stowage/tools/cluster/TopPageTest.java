@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.health.Moves;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.NodeRow;
@@ -45,6 +46,7 @@ class TopPageTest {
                     Holdings.NONE,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    Moves.NONE,
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),

@@ -1,0 +1,50 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.TargetRow;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Pools that are uneven, and stay so although no operator wants that. */
+final class BalanceFindings {
+    private BalanceFindings() {}
+
+    static void add(final List<Finding> findings, final Observation seen) {
+        for (final BalanceRow row : seen.moves().pools()) {
+            if (isStuck(row, seen)) {
+                findings.add(Finding.of(
+                                HealthCode.BALANCE_STUCK,
+                                seen.place(row.pool(), row.tier()) + " stays uneven, with chunks "
+                                        + MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " full: " + MoveWords.why(row),
+                                Stream.concat(MoveWords.bystanders(seen.moves().movers()).stream(), refused(row, seen))
+                                        .toList())
+                        .withHint(MoveWords.remedy(row.state()) + "; 'stowage rebalance pause' if it may stay so"));
+            }
+        }
+    }
+
+    /** Balance would not run before the topology is stable either. Reports that are owed have their own finding. */
+    private static boolean isStuck(final BalanceRow row, final Observation seen) {
+        return switch (row.state()) {
+            case BLOCKED -> true;
+            case NO_SLOTS, CHUNKS_UNUSABLE -> seen.status().topologyStable();
+            // What was only reserved, as by 'stowage alloc', is no data.
+            case NO_MOVERS ->
+                seen.status().topologyStable()
+                        && !MoveWords.bystanders(seen.moves().movers()).isEmpty();
+            default -> false;
+        };
+    }
+
+    private static Stream<Concern> refused(final BalanceRow row, final Observation seen) {
+        return seen.moves().blocked().getOrDefault(row, List.of()).stream()
+                .filter(chunk -> chunk.refusals() > 0)
+                .sorted(Comparator.comparingInt(TargetRow::refusals).reversed())
+                .map(chunk -> new Concern(
+                        "chunk",
+                        chunk.chunk(),
+                        seen.fleet().chunkName(chunk.chunk()),
+                        Figures.count(chunk.refusals(), "move") + " refused: " + MoveWords.refusal(chunk)));
+    }
+}

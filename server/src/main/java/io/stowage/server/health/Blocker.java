@@ -1,0 +1,52 @@
+package io.stowage.server.health;
+
+/**
+ * What keeps an extent manager from emptying chunks that leave.
+ *
+ * @param detail as in {@code finds no room}.
+ */
+public record Blocker(int em, Cause cause, String detail) {
+    /** The gravest first. Scripts rely on the names. */
+    public enum Cause {
+        SILENT("is silent, and nobody else moves its segments", "start it, or give up all its data with 'stowage em remove EM'"),
+        UNREPORTED(
+                "has reserved space there, and not reported it yet",
+                "its next report settles that; what 'stowage alloc' took goes with 'stowage em remove EM'"),
+        DATA_LOST(
+                "has segments of which too little is left to rebuild them",
+                "bring a lost disk back, or delete their extents"),
+        SLOTS_OFF("may begin no copy", MoveWords.GIVE_SLOTS),
+        COPIES_FAILING(
+                "has copies that keep failing",
+                "its log says why; see whether it reaches the daemons, and whether their disks read and write"),
+        NO_SOURCE("finds no chunk to read some segments from", "bring back the silent chunks; 'stowage health' names them"),
+        NO_SPACE(
+                "finds no room or no source for some segments",
+                "add a disk or a node, or end a maintenance ('stowage explain' says which)"),
+        NO_SLOT(
+                "waits for slots",
+                "wait, for rebuilds go first; a higher MOVE_SLOTS_PER_CHUNK moves faster");
+
+        private final String meaning;
+        private final String remedy;
+
+        Cause(final String meaning, final String remedy) {
+            this.meaning = meaning;
+            this.remedy = remedy;
+        }
+    }
+
+    /** As in {@code extent manager 21 waits for slots}; the same for as long as the cause lasts. */
+    public String text() {
+        return "extent manager " + Integer.toUnsignedString(em) + ' ' + cause.meaning;
+    }
+
+    public String remedy() {
+        return cause.remedy.replace(" EM'", ' ' + Integer.toUnsignedString(em) + '\'');
+    }
+
+    /** Whether it is part of every drain, and ends by itself. */
+    public boolean passes() {
+        return cause == Cause.NO_SLOT || cause == Cause.UNREPORTED;
+    }
+}

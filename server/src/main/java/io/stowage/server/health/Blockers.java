@@ -1,0 +1,95 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.MoverRow;
+import io.stowage.client.blocking.ObstacleRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.server.health.Blocker.Cause;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds why an extent manager does not empty chunks that leave, for {@code health} and for the commands that wait for it. */
+public final class Blockers {
+    /** An older refusal says nothing about now: who is refused asks again well within this time. */
+    private static final long REFUSAL_COUNTS_MS = 600_000;
+
+    private final Map<Integer, MoverRow> movers;
+    private final Map<Integer, RecoveryRow> recovery;
+    private final Map<Integer, ObstacleRow> obstacles;
+    private final Set<Integer> failing;
+    private final boolean hasSlots;
+
+    Blockers(
+            final List<MoverRow> movers,
+            final List<RecoveryRow> recovery,
+            final List<ObstacleRow> obstacles,
+            final List<TroubleRow> troubles,
+            final boolean hasSlots) {
+        this.movers = movers.stream().collect(Collectors.toMap(MoverRow::em, row -> row));
+        this.recovery = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
+        this.obstacles = obstacles.stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
+        failing = troubles.stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.COPIES_FAILING)
+                .map(TroubleRow::subject)
+                .collect(Collectors.toSet());
+        this.hasSlots = hasSlots;
+    }
+
+    public static Blockers of(final BlockingQueries state) {
+        return new Blockers(
+                state.moves().movers(), state.recovery(), state.obstacles(), state.troubles(), Moves.hasSlots(state.config()));
+    }
+
+    /** 0: it is heard. */
+    public long silentMs(final int em) {
+        final ObstacleRow obstacle = obstacles.get(em);
+        return obstacle == null ? 0 : obstacle.silentMs();
+    }
+
+    /**
+     * The gravest cause; none where the server knows of none.
+     *
+     * @param hasSegments false: it has only reservations there.
+     */
+    public Optional<Blocker> find(final int em, final boolean hasSegments) {
+        final ObstacleRow obstacle = obstacles.get(em);
+        final RecoveryRow work = recovery.get(em);
+        final ResultCode refusal = work != null && work.repositions() > 0 ? ResultCode.OK : refusal(em);
+        final Blocker blocker;
+        if (silentMs(em) > 0) {
+            blocker = new Blocker(em, Cause.SILENT, "has been silent for " + Figures.duration(silentMs(em)));
+        } else if (!hasSegments) {
+            blocker = new Blocker(em, Cause.UNREPORTED, "has not reported what it reserved");
+        } else if (obstacle != null && obstacle.unrecoverable() > 0) {
+            blocker = new Blocker(em, Cause.DATA_LOST, "has too little left to rebuild from");
+        } else if (!hasSlots) {
+            blocker = new Blocker(em, Cause.SLOTS_OFF, "gets no slots");
+        } else if (failing.contains(em)) {
+            blocker = new Blocker(em, Cause.COPIES_FAILING, "has copies that keep failing");
+        } else if (refusal == ResultCode.NO_SOURCE) {
+            blocker = new Blocker(em, Cause.NO_SOURCE, "finds no source");
+        } else if (refusal == ResultCode.NO_DOMAIN) {
+            blocker = new Blocker(em, Cause.NO_SPACE, "finds no node apart from the other segments");
+        } else if (refusal == ResultCode.NO_SPACE || (work != null && work.waitingForSpace() > 0)) {
+            blocker = new Blocker(em, Cause.NO_SPACE, "finds no room");
+        } else if (refusal == ResultCode.NO_SLOT || (work != null && work.waitingForSlot() > 0)) {
+            blocker = new Blocker(em, Cause.NO_SLOT, "waits for slots");
+        } else {
+            blocker = null;
+        }
+        return Optional.ofNullable(blocker);
+    }
+
+    private ResultCode refusal(final int em) {
+        final MoverRow mover = movers.get(em);
+        return mover == null || mover.refusedMs() < 0 || mover.refusedMs() > REFUSAL_COUNTS_MS
+                ? ResultCode.OK
+                : mover.refusedResult();
+    }
+}

@@ -1,0 +1,100 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.MoverRow;
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Reason;
+import java.util.List;
+
+/** Balance and drains in words: the same in findings and in commands. */
+public final class MoveWords {
+    static final String GIVE_SLOTS =
+            "'stowage config reset MOVE_SLOTS_PER_CHUNK', or the same of REPOSITION_LIMIT_PER_CHUNK if that is 0";
+
+    private static final long WHOLE_PPM = 1_000_000;
+
+    private MoveWords() {}
+
+    /** Why it runs, waits or has stopped. */
+    public static String why(final BalanceRow row) {
+        return switch (row.state()) {
+            case EVEN -> "no chunk is far enough off its target";
+            case STARTING -> "it starts with the next plan";
+            case RUNNING -> "segments are being moved";
+            case BLOCKED -> "nothing has moved for " + Figures.duration(row.idleMs());
+            case PAUSED -> "an operator has paused it";
+            case OUTSIDE_WINDOW -> "it waits for its window";
+            case REPORTS_OWED -> "extent managers owe reports, so nobody knows how full the chunks are";
+            case NO_SLOTS -> "the settings give moves no slots";
+            case NO_MOVERS -> "no extent manager that holds data is heard and takes moves";
+            case CHUNKS_UNUSABLE -> "the chunks that should give or gain are silent, isolated or faulty";
+            case TOPOLOGY_CHANGING -> "it waits until the topology has been unchanged for TOPOLOGY_STABLE_MS";
+            default -> "for a reason that this version does not know";
+        };
+    }
+
+    /** What makes it run; empty where it does. */
+    public static String remedy(final BalanceState state) {
+        return switch (state) {
+            case BLOCKED ->
+                "refusals for spread or space need disks on further nodes or racks; without refusals, the extent managers' logs say why they move nothing";
+            case PAUSED -> "'stowage rebalance resume'";
+            case OUTSIDE_WINDOW -> "wait, or 'stowage rebalance window always'";
+            case REPORTS_OWED -> "start them; 'stowage health' names them";
+            case NO_SLOTS -> GIVE_SLOTS;
+            case NO_MOVERS -> "start the silent extent managers, and build the others with an SDK that takes moves (docs/sdk.md)";
+            case CHUNKS_UNUSABLE -> "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
+            case TOPOLOGY_CHANGING -> "wait; if all new nodes have joined, a shorter TOPOLOGY_STABLE_MS starts it sooner";
+            default -> "";
+        };
+    }
+
+    /** The extent managers whose data balance cannot move. */
+    public static List<Concern> bystanders(final List<MoverRow> movers) {
+        return movers.stream()
+                .filter(em -> em.reportedBytes() > 0 && (em.silentMs() > 0 || !em.takesMoves()))
+                .map(em -> new Concern(
+                        "extent manager",
+                        em.em(),
+                        "",
+                        (em.silentMs() > 0 ? "silent for " + Figures.duration(em.silentMs()) : "takes no moves")
+                                + ", holds " + Figures.bytes(em.reportedBytes())))
+                .toList();
+    }
+
+    /** Why the last move off a chunk was refused. */
+    public static String refusal(final TargetRow chunk) {
+        return switch (chunk.refusedReason()) {
+            case SIBLINGS_IN_THE_WAY -> "the chunks that should gain are too near to the extent's other segments";
+            case MOVE_LOWERS_SPREAD -> "the extent would be less spread";
+            case MOVE_UPHILL -> "only fuller chunks could take the segment";
+            default ->
+                switch (chunk.refusedResult()) {
+                    case NO_SPACE -> "no chunk has the room";
+                    case NO_DOMAIN -> "no node is apart from the extent's other segments";
+                    case NO_SOURCE -> "no segment can be read";
+                    default -> chunk.refusedResult() + (chunk.refusedReason() == Reason.NONE ? "" : ", " + chunk.refusedReason());
+                };
+        };
+    }
+
+    /** As in {@code 1 TiB of 3 TiB moved}. */
+    public static String progress(final long movedBytes, final long leftBytes) {
+        return Figures.bytes(movedBytes) + " of " + Figures.bytes(movedBytes + leftBytes) + " moved";
+    }
+
+    /** As in {@code 5 min 0 s to 20 min 0 s}. */
+    public static String range(final long soonestMs, final long latestMs) {
+        return latestMs == 0
+                ? "not known before a copy was timed"
+                : Figures.duration(soonestMs) + " to " + Figures.duration(latestMs);
+    }
+
+    /** As in {@code 12.0 % to 80.5 %}. */
+    public static String fill(final long emptiestPpm, final long fullestPpm) {
+        final String emptiest = Figures.percent(emptiestPpm, WHOLE_PPM);
+        final String fullest = Figures.percent(fullestPpm, WHOLE_PPM);
+        return emptiest.equals(fullest) ? fullest : emptiest + " to " + fullest;
+    }
+}

@@ -1,0 +1,61 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.MoverRow;
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.engine.state.RulesLevel;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * How far balance and drains are. The engine plans anew for each question, so only what is needed is asked.
+ *
+ * @param pools    one row for each tier of each pool.
+ * @param drains   of all chunks that are being removed.
+ * @param movers   none where nothing is to be moved.
+ * @param blocked  the chunks of each pool whose balance moves nothing, with their refusals.
+ * @param hasSlots whether the settings let any move begin.
+ */
+public record Moves(
+        List<BalanceRow> pools,
+        List<DrainRow> drains,
+        List<MoverRow> movers,
+        Map<BalanceRow, List<TargetRow>> blocked,
+        boolean hasSlots) {
+    /** Below level 3 of the rules. */
+    public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of(), true);
+
+    public static Moves of(final BlockingQueries state, final ClusterStatus status, final List<ConfigRow> config) {
+        if (!areSteered(state)) {
+            return NONE;
+        }
+        final List<BalanceRow> pools = state.moves().balance().pools();
+        final boolean isQuiet = status.removing() == 0 && pools.stream().allMatch(row -> row.state() == BalanceState.EVEN);
+        return new Moves(
+                pools,
+                status.removing() == 0 ? List.of() : state.moves().drain(List.of()),
+                isQuiet ? List.of() : state.moves().movers(),
+                pools.stream()
+                        .filter(row -> row.state() == BalanceState.BLOCKED)
+                        .collect(Collectors.toMap(row -> row, row -> state.moves().targets(row.pool(), row.tier()))),
+                hasSlots(config));
+    }
+
+    /** Whether the server answers questions about balance and drains. */
+    public static boolean areSteered(final BlockingQueries state) {
+        return state.rules().level() >= RulesLevel.V0_3;
+    }
+
+    static boolean hasSlots(final List<ConfigRow> config) {
+        return config.stream()
+                .noneMatch(row -> row.value() == 0
+                        && (row.key() == ConfigKey.MOVE_SLOTS_PER_CHUNK || row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK));
+    }
+}
