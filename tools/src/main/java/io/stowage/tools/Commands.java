@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import io.stowage.tools.cluster.RebalanceCommand;
 import io.stowage.tools.agent.Agent;
 import io.stowage.tools.agent.Up;
 import io.stowage.tools.cluster.CapabilityCommand;
@@ -60,6 +61,7 @@ final class Commands {
             Map.entry("pool", PoolCommand::new),
             Map.entry("em", EmCommand::new),
             Map.entry("recover", RecoverCommand::new),
+            Map.entry("rebalance", RebalanceCommand::new),
             Map.entry("capability", CapabilityCommand::new),
             Map.entry("config", ConfigCommand::new),
             Map.entry("alloc", Alloc::new),

@@ -1,5 +1,7 @@
 package io.stowage.tools;
 
+import java.util.List;
+
 /** What the program ends with. */
 public final class ExitCode {
     /** Done. */
@@ -13,6 +15,12 @@ public final class ExitCode {
 
     /** Done: the cluster serves, and some of its members are not there. */
     public static final int DEGRADED = 3;
+
+    /** A question was answered with no. */
+    public static final int NO = 4;
+
+    /** A question was asked whose answer the server cannot know. */
+    public static final int NOT_KNOWN = 5;
 
     private ExitCode() {}
 }

@@ -122,9 +122,11 @@ class ClusterCommandsTest {
         // then: it is told, whoever asks, and done
         final String warning = "warning: the pool takes no new data on its CAPACITY tier once this chunk is gone: ";
         assertThat(server.run("chunk", "remove", "3").err())
-                .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\nstowage: Remove chunk 3");
+                .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\n")
+.contains("lack room for", "\nstowage: Remove chunk 3");
         final Cli.Result removed = server.run("chunk", "remove", "3", "--yes", "--json");
-        assertThat(removed.complaint(ExitCode.OK)).startsWith(warning);
+        assertThat(removed.status()).isZero();
+assertThat(removed.err()).startsWith(warning);
         assertThat(Cli.parse(removed.out()).get("result").stringValue()).isEqualTo("OK");
     }
 
@@ -132,8 +134,10 @@ class ClusterCommandsTest {
     void shouldWarnBeforeARemovalThatLeavesTooFewNodes() {
         server.run("alloc", "--replicas", "3").text();
 
-        assertThat(server.run("chunk", "remove", "3", "--yes").complaint(ExitCode.OK))
-                .endsWith("once this chunk is gone: too few nodes are left for extents of 3 segments");
+        final Cli.Result removed = server.run("chunk", "remove", "3", "--yes");
+
+        assertThat(removed.status()).isZero();
+        assertThat(removed.err()).contains("once this chunk is gone: too few nodes are left for extents of 3 segments\n", "would be left with 2 nodes");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.UpgradePolicy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ class NodeWorkTest {
                 .contains("nothing was done", "extents of 3 segments, and would be left with 2 nodes", "--force");
         addChunk(4, 3, 100);
         assertThat(server.run("chunk", "remove", "3", "--wait", "--yes").complaint(ExitCode.FAILED))
-                .contains("must hold 600", "n3 would take 95");
+                .contains("lack room for", "Each of its 3 nodes must hold a segment of every extent");
         assertThat(chunks("adminState")).containsOnly("IN_USE");
         addChunk(5, 3, 1024);
 
@@ -96,9 +97,11 @@ class NodeWorkTest {
         addChunk(4, 3, 1024);
         assertThat(chunks("health")).contains("DISCONNECTED");
 
+        assertThat(server.run("node", "replace", "n3", "--yes").complaint(ExitCode.FAILED)).contains("end a maintenance");
+
         Cli.Result waiting;
         do {
-            waiting = server.run("node", "replace", "n3", "--yes", "--no-wait");
+            waiting = server.run("node", "replace", "n3", "--yes", "--force", "--no-wait");
             assertThat(waiting.status()).as(waiting.err()).isZero();
         } while (!waiting.out().contains("21 (600 segments, silent for"));
 
@@ -148,6 +151,75 @@ class NodeWorkTest {
                 .contains("awaited at 10.0.0.4");
 
         assertThat(server.run("node", "remove", "n4", "--yes").text()).isEqualTo("node 4 is forgotten\n");
+    }
+
+    @Test
+    void shouldDrainASetAskedFirstAndKeepItRegistered() {
+        addChunk(4, 4, 1024);
+        final Cli.Result lacking = server.run("node", "drain", "n2", "--rack", "r3", "--dry-run");
+        assertThat(lacking.status()).isEqualTo(ExitCode.NO);
+        assertThat(lacking.out()).containsIgnoringWhitespaces("feasible no", "would be left with 2 nodes");
+        addChunk(5, 5, 1024);
+        assertThat(server.run("node", "remove", "n3", "--dry-run", "--json").json().get("feasible").booleanValue()).isTrue();
+        assertThat(chunks("adminState")).containsOnly("IN_USE");
+
+        assertThat(server.run("node", "drain", "n2", "--rack", "z1/r3", "--yes", "--no-wait").text())
+                .contains("2 chunks on n2, n3", "feasible  yes", "1.2 TiB in 1,200 segments", "0 B of 1.2 TiB moved");
+        assertThat(chunks("adminState")).containsExactly("IN_USE", "REMOVING", "REMOVING", "IN_USE", "IN_USE");
+        assertThat(server.run("node", "drain", "n2,n3", "--cancel").text()).isEqualTo("in use again: chunks 2, 3\n");
+
+        server.run("chunk", "drain", "2", "3", "--yes", "--no-wait").text();
+        holds(600, 1, 3, 4);
+        final JsonNode half = server.run("node", "drain", "n2", "n3", "--no-wait", "--json").json();
+        assertThat(half.get("leftBytes").longValue()).isEqualTo(600 * GIB);
+        assertThat(half.get("startBytes").longValue()).isEqualTo(1200 * GIB);
+
+        holds(600, 1, 4, 5);
+        assertThat(server.run("node", "drain", "n2", "n3").text()).contains("nothing is left on n2, n3");
+        assertThat(chunks("chunk")).hasSize(5);
+        assertThat(server.run("node", "may-stop", "n2", "n3").text()).startsWith("yes");
+        assertThat(server.run("node", "may-stop", "n1", "n4").status()).isEqualTo(ExitCode.NOT_KNOWN);
+        assertThat(server.run("node", "may-stop", "n1", "n4", "n5").status()).isEqualTo(ExitCode.NO);
+    }
+
+    @Test
+    void shouldSteerBalance() {
+        addChunk(4, 4, 1024);
+        server.run("rebalance", "pause").text();
+        assertThat(server.run("rebalance", "window", "mon-fri", "22:00-06:00", "UTC-5").text())
+                .containsIgnoringWhitespaces("Mon,Tue,Wed,Thu,Fri 22:00-06:00 UTC-05:00", "balance is paused");
+        server.run("rebalance", "exclude", "n1", "--chunk", "2").text();
+        server.run("rebalance", "include", "--rack", "r2").text();
+
+        final JsonNode status = server.run("rebalance", "status", "--json").json();
+        assertThat(status.at("/pools/0/state").asString()).isEqualTo("PAUSED");
+        assertThat(status.at("/pools/0/leftOut").toString()).isEqualTo("[1]");
+        assertThat(status.at("/window/offsetMinutes").intValue()).isEqualTo(-300);
+
+        server.run("rebalance", "window", "always").text();
+        assertThat(server.run("rebalance", "resume").text()).isEqualTo("balance may run again\n");
+        script("""
+                {"command":"setConfig","key":"TOPOLOGY_STABLE_MS","value":0}
+                {"command":"setConfig","key":"BALANCE_PERIOD_MS","value":1000}
+                {"command":"emHeartbeat","em":21,"incarnation":1,"takesMoves":true}
+                """);
+        String shown;
+        do {
+            shown = server.run("status").text();
+        } while (!shown.contains("\nbalance "));
+        assertThat(shown).contains("balance   0 B of 400 GiB moved");
+        assertThat(server.run("config", "set", "MOVE_SLOTS_PER_CHUNK", "0").err()).contains("stops drains too");
+    }
+
+    @Test
+    void shouldSayWhatNeedsLevelThreeAndRemoveWithoutIt(@TempDir final Path other) {
+        try (TestServer held = TestServer.launch(other, UpgradePolicy.HOLD).fill()) {
+            for (final String command : List.of("rebalance status", "node drain n1", "node may-stop n1")) {
+                assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED)).contains("needs level 3 of the rules");
+            }
+            held.run("alloc", "--replicas", "3", "--count", "7", "--thick", "--segment-size", "100GiB").text();
+            assertThat(held.run("node", "remove", "n3", "--yes").complaint(ExitCode.FAILED)).contains("first add disks");
+        }
     }
 
     private void addChunk(final int chunk, final int node, final long gib) {

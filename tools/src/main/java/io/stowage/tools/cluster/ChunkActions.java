@@ -61,12 +61,15 @@ final class ChunkActions {
             final Fleet fleet = Fleet.of(operator);
             final ChunkRow row = FleetSearch.chunk(fleet, chunk);
             final String subject = "chunk " + chunk + " (" + fleet.name(row) + ')';
-            final Drain drain = new Drain(operator, terminal(), fleet, List.of(row));
-            drain.run(verb + ' ' + subject + '?', confirmation, options);
+            final Drain drain = new Drain(operator, terminal(), fleet, List.of(row), true);
+            if (options.isDryRun()) {
+                return drain.preview(this);
+            }
+            drain.run(verb + ' ' + subject + '?', confirmation, options, false);
             // Read anew: the wait may have been long.
             final String done =
                     subject + " is forgotten: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
-            return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished(subject), drain.json("chunk", chunk));
+            return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"), drain.json("chunk", chunk));
         }
 
         /** For questions. */
@@ -203,14 +206,19 @@ final class ChunkActions {
                 description = "With --wait: start though the other chunks cannot take all that leaves.")
         private boolean force;
 
+        @Option(names = "--dry-run", description = "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+        private boolean dryRun;
+
         @Override
         int act(final BlockingOperator operator) {
-            if (waits) {
-                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force), (_, _) -> "");
+            if (waits || dryRun) {
+                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force, dryRun), (_, _) -> "");
             }
-            final Removal removal = Removal.of(operator, chunk());
-            warnOf(PoolWithout.warnings(operator, chunk()));
-            confirmation.require("Remove " + label() + "? " + removal.text() + '.');
+            // Scripts rely on this to start whatever speaks against it.
+            final Fleet fleet = Fleet.of(operator);
+            final Drain drain = new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
+            drain.warn();
+            confirmation.require("Remove " + label() + '?' + drain.brief());
             return tell(
                     operator.command(() -> operator.client().removeChunk(chunk())),
                     "chunk " + chunk()

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "chunk",
         description =
-                "Chunks: list, space, show, peers, register, move, replace, remove, cancel-removal, complete-removal, isolate, declare-lost.",
+                "Chunks: list, space, show, peers, register, move, drain, replace, remove, cancel-removal, complete-removal, isolate, declare-lost.",
         subcommands = {
             ChunkLists.ListChunks.class,
             ChunkLists.Space.class,
@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             ChunkLists.Peers.class,
             ChunkActions.Register.class,
             ChunkActions.Move.class,
+            DrainCommands.OfChunks.class,
             ChunkActions.Replace.class,
             ChunkActions.Remove.class,
             ChunkActions.CancelRemoval.class,

@@ -1,5 +1,9 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.TroubleKind;
+import java.util.stream.Stream;
+import io.stowage.server.health.MoveWords;
+import io.stowage.tools.ExitCode;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Outcome;
@@ -22,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Takes chunks out of a cluster: marks them as leaving, and forgets each once the extent managers have emptied it. How far it is stands in the cluster's state
+ * Empties a set of chunks: asks for the {@link DrainContract}, marks all as leaving, and waits for the extent managers. How far it is stands in the cluster's state
  * alone, so a command may be broken off and run again.
  */
 final class Drain {
@@ -33,18 +37,26 @@ final class Drain {
     private final Terminal terminal;
     private final Fleet fleet;
     private final List<ChunkRow> chunks;
+    private final boolean forgets;
     private final SortedSet<Integer> left = new TreeSet<>();
+    private DrainContract contract;
+    private long startBytes;
     private long position;
     private String waitsFor = "";
     private List<?> holders = List.of();
+    private List<?> blockers = List.of();
 
-    Drain(final BlockingOperator operator, final Terminal terminal, final Fleet fleet, final List<ChunkRow> chunks) {
+    /** @param forgets each chunk once it is empty; else all stay registered, and leaving. */
+    Drain(final BlockingOperator operator, final Terminal terminal, final Fleet fleet, final List<ChunkRow> chunks, final boolean forgets) {
         this.operator = operator;
         this.terminal = terminal;
         this.fleet = fleet;
         this.chunks = chunks;
+        this.forgets = forgets;
         chunks.forEach(chunk -> left.add(chunk.chunk()));
         position = operator.status().position();
+        contract = DrainContract.of(operator, fleet, left);
+        startBytes = contract.startBytes();
     }
 
     /** Whether its segments are rebuilt from others, and not moved. */
@@ -58,25 +70,60 @@ final class Drain {
                 + chunks.stream().map(chunk -> Integer.toString(chunk.chunk())).collect(Collectors.joining(", "));
     }
 
+    /** Tells the contract, and what a drain that has begun waits for; changes nothing. Returns the exit status. */
+    int preview(final ActionCommand command) {
+        final Lines lines = new Lines();
+        contract.addTo(lines);
+        final List<ChunkRow> silent = silent();
+        lines.add("silent", silent.isEmpty() ? "" : names(silent) + " would be declared lost");
+        final Holdouts holdouts = new Holdouts(
+                operator,
+                chunks.stream().filter(chunk -> chunk.adminState() == AdminState.REMOVING).map(ChunkRow::chunk).toList());
+        holdouts.addTo(lines);
+        command.tell(
+                outcome(),
+                lines.text(),
+                "chunks", List.copyOf(left),
+                "feasible", contract.lack().isEmpty(),
+                "lack", contract.lack().orElse(""),
+                "pools", contract.json(),
+                "waitingFor", holdouts.json(),
+                "blockers", holdouts.blockersJson());
+        return contract.lack().isEmpty() ? ExitCode.OK : ExitCode.NO;
+    }
+
     /**
      * Checks, asks, starts, and waits unless told not to.
      *
      * @param question what will be done; what that takes is added.
+     * @param shows    the whole contract first.
      */
-    void run(final String question, final Confirmation confirmation, final DrainOptions options) {
+    void run(final String question, final Confirmation confirmation, final DrainOptions options, final boolean shows) {
         final List<ChunkRow> inUse = chunks.stream()
                 .filter(chunk -> chunk.adminState() == AdminState.IN_USE)
                 .toList();
-        final List<ChunkRow> silent = chunks.stream()
-                .filter(chunk -> chunk.health() == Health.DISCONNECTED)
-                .toList();
-        if (!inUse.isEmpty()) {
-            requireRoom(options.isForced());
+        final List<ChunkRow> silent = silent();
+        if (!inUse.isEmpty() && !options.isForced() && contract.lack().isPresent()) {
+            throw new ToolException("nothing was done: " + contract.lack().orElseThrow() + ". With --force it starts now, and waits for that");
         }
-        confirmation.require(question + cost(silent));
+        if (shows) {
+            final Lines lines = new Lines();
+            contract.addTo(lines);
+            terminal.line(lines.text());
+            terminal.flush();
+        }
+        if (!inUse.isEmpty()) {
+            warn();
+        }
+        // To look at a drain again changes nothing.
+        if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
+            confirmation.require(question + (shows ? "" : contract.brief())
+                    + (silent.isEmpty() ? "" : " Silent, and declared lost by this: " + names(silent) + '.'));
+        }
         // Declared lost first: else a move from it would begin that cannot end.
         silent.forEach(chunk ->
                 require(operator.command(() -> operator.client().declareLost(chunk.chunk())), Reason.NOT_DISCONNECTED));
+        // All are marked before anything waits, so that none takes what leaves another.
         inUse.forEach(chunk ->
                 require(operator.command(() -> operator.client().removeChunk(chunk.chunk())), Reason.ALREADY_REMOVING));
         await(options.waits());
@@ -91,33 +138,37 @@ final class Drain {
     }
 
     /** For people, where it is not done. */
-    String unfinished(final String subject) {
-        return subject + " is not empty yet: " + waitsFor + "; run the same command again to go on";
+    String unfinished(final String head) {
+        return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress()) + "; run the same command again to go on";
     }
 
     /** Names and values for programs. */
-    Object[] json(final String subject, final int id) {
-        return new Object[] {subject, id, "done", isDone(), "chunksLeft", List.copyOf(left), "waitingFor", holders};
+    Object[] json(final String subject, final Object id) {
+        return new Object[] {
+            subject, id, "done", isDone(), "chunksLeft", List.copyOf(left), "waitingFor", holders, "blockers", blockers,
+            "startBytes", startBytes, "leftBytes", contract.leftBytes(), "soonestMs", contract.soonestMs(), "latestMs", contract.latestMs(),
+            "pools", contract.json()
+        };
     }
 
-    private void requireRoom(final boolean isForced) {
-        final String lack = new RoomToLeave(operator, fleet, left).lack().orElse("");
-        if (lack.isEmpty()) {
-            PoolWithout.warnings(operator, left).forEach(warning -> terminal.error("warning: " + warning));
-        } else if (isForced) {
-            terminal.error("warning: " + lack);
-        } else {
-            throw new ToolException("nothing was done: " + lack + ". With --force it starts now, and waits for that");
-        }
+    /** Of all that speaks against it. */
+    void warn() {
+        Stream.of(PoolWithout.warnings(operator, left), contract.lack().stream().toList(), contract.warnings())
+                .flatMap(List::stream)
+                .forEach(warning -> terminal.error("warning: " + warning));
     }
 
-    private String cost(final List<ChunkRow> silent) {
-        final long segments = operator.space().stream()
-                .filter(row -> left.contains(row.chunk()))
-                .mapToLong(row -> row.segments())
-                .sum();
-        return (segments == 0 ? "" : " Extent managers move or rebuild " + Text.count(segments, "segment") + '.')
-                + (silent.isEmpty() ? "" : " Silent, and declared lost by this: " + names(silent) + '.');
+    /** Sentences for a question. */
+    String brief() {
+        return contract.brief();
+    }
+
+    private List<ChunkRow> silent() {
+        return chunks.stream().filter(chunk -> chunk.health() == Health.DISCONNECTED).toList();
+    }
+
+    private String progress() {
+        return MoveWords.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: " + contract.time();
     }
 
     private void await(final boolean waits) {
@@ -126,11 +177,8 @@ final class Drain {
         String said = "";
         long pauseNs = FIRST_PAUSE_NS;
         try {
-            for (String refusal = forgetEmpty(); !isDone(); refusal = forgetEmpty()) {
-                final Holdouts holdouts = new Holdouts(operator, left);
-                holders = holdouts.json();
-                waitsFor = holdouts.isEmpty() ? refusal : "waiting for " + holdouts.text();
-                for (final String remedy : holdouts.remedies()) {
+            for (List<String> remedies = look(); !isDone(); remedies = look()) {
+                for (final String remedy : remedies) {
                     if (told.add(remedy)) {
                         progress.clear();
                         terminal.error("warning: " + remedy);
@@ -141,26 +189,65 @@ final class Drain {
                 }
                 if (terminal.isScreen() || !waitsFor.equals(said)) {
                     said = waitsFor;
+                    final String line = contract.leftBytes() == 0 ? waitsFor : progress() + "; " + waitsFor;
                     // A line that wraps cannot be replaced.
-                    progress.say(said.substring(
-                            0, Math.min(said.length(), terminal.look().width() - 1)));
+                    progress.say(line.substring(0, Math.min(line.length(), terminal.look().width() - 1)));
                 }
                 pause(pauseNs);
                 pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
             }
-            holders = List.of();
         } finally {
             progress.clear();
         }
     }
 
+    /** Finds out how far it is: what no waiting mends. */
+    private List<String> look() {
+        final List<Integer> owing = operator.emsThatOweReports();
+        // A chunk that seems empty may hold what they have not told yet.
+        final String refusal = owing.isEmpty()
+                ? forgets ? forgetEmpty() : refusedReport()
+                : "waiting for a full report of extent manager " + owing.getFirst();
+        if (!forgets) {
+            requireLeaving();
+        }
+        final Holdouts holdouts = new Holdouts(operator, left);
+        if (!forgets && refusal.isEmpty() && holdouts.holding().isEmpty()) {
+            left.clear();
+        }
+        contract = DrainContract.of(operator, fleet, left);
+        startBytes = Math.max(startBytes, contract.startBytes());
+        holders = holdouts.json();
+        blockers = holdouts.blockersJson();
+        waitsFor = holdouts.isEmpty() ? refusal : "waiting for " + holdouts.text();
+        return holdouts.remedies();
+    }
+
+    private String refusedReport() {
+        return operator.troubles().stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
+                .findFirst()
+                .map(trouble -> "waiting for a report of extent manager " + trouble.subject() + " that is not refused")
+                .orElse("");
+    }
+
+    /** Somebody else may have forgotten a chunk meanwhile, or taken it back. */
+    private void requireLeaving() {
+        final List<ChunkRow> known = operator.chunks().stream().filter(chunk -> left.contains(chunk.chunk())).toList();
+        left.retainAll(known.stream().map(ChunkRow::chunk).collect(Collectors.toSet()));
+        for (final ChunkRow chunk : known) {
+            if (chunk.adminState() == AdminState.IN_USE) {
+                throw cancelled(chunk.chunk());
+            }
+        }
+    }
+
+    private static ToolException cancelled(final int chunk) {
+        return new ToolException("somebody has cancelled the removal of chunk " + chunk + "; run this again if it is to go after all");
+    }
+
     /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */
     private String forgetEmpty() {
-        final List<Integer> owing = operator.emsThatOweReports();
-        if (!owing.isEmpty()) {
-            // A chunk that seems empty may hold what they have not told yet.
-            return "waiting for a full report of extent manager " + owing.getFirst();
-        }
         String refusal = "";
         for (final int chunk : List.copyOf(left)) {
             final Outcome outcome = operator.command(() -> operator.client().completeRemoval(chunk, false));
@@ -170,9 +257,7 @@ final class Drain {
             } else {
                 refusal = switch (outcome.reason()) {
                     case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> outcome.text();
-                    case NOT_REMOVING ->
-                        throw new ToolException("somebody has cancelled the removal of chunk " + chunk
-                                + "; run this again if it is to go after all");
+                    case NOT_REMOVING -> throw cancelled(chunk);
                     default -> throw new ToolException(outcome.text());
                 };
             }

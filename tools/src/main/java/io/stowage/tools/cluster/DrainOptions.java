@@ -10,11 +10,21 @@ final class DrainOptions {
     @Option(names = "--force", description = "Start it though the other chunks cannot take all that leaves.")
     private boolean force;
 
+    @Option(
+            names = "--dry-run",
+            description = "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+    private boolean dryRun;
+
     /** For a command that has options of its own. */
-    static DrainOptions waiting(final boolean isForced) {
+    static DrainOptions waiting(final boolean isForced, final boolean isDryRun) {
         final DrainOptions options = new DrainOptions();
         options.force = isForced;
+        options.dryRun = isDryRun;
         return options;
+    }
+
+    boolean isDryRun() {
+        return dryRun;
     }
 
     boolean waits() {

@@ -28,6 +28,14 @@ final class FleetSearch {
         return chunk;
     }
 
+    /** Chunks that must be there, each once. */
+    static List<ChunkRow> chunks(final Fleet fleet, final List<Named> named) {
+        return named.stream()
+                .map(each -> each.id().isPresent() ? chunk(fleet, each.id().orElseThrow()) : chunk(fleet, each.text()))
+                .distinct()
+                .toList();
+    }
+
     /**
      * A chunk by name.
      *

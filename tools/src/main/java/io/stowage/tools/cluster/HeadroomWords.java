@@ -55,7 +55,7 @@ final class HeadroomWords {
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
-    private static String losable(final HeadroomRow row, final boolean isMore) {
+    static String losable(final HeadroomRow row, final boolean isMore) {
         final List<String> ways = new ArrayList<>();
         add(ways, row.losableZones(), "zone");
         add(ways, row.losableRacks(), "rack");
@@ -76,6 +76,16 @@ final class HeadroomWords {
                 ? "one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere"
                 : "you can lose nothing: without one of the " + Text.count(row.chunks())
                         + " chunks too few are left for the widest extent, or too little room";
+    }
+
+    /** As in {@code 1 rack, 7 nodes or 9 chunks}; empty where all are 0. */
+    static String ways(final int zones, final int racks, final int nodes, final int chunks) {
+        final List<String> ways = new ArrayList<>();
+        add(ways, zones, "zone");
+        add(ways, racks, "rack");
+        add(ways, nodes, "node");
+        add(ways, chunks, "chunk");
+        return ways.isEmpty() ? "" : ways.getFirst() + join(ways);
     }
 
     private static void add(final List<String> ways, final int count, final String one) {

@@ -1,5 +1,12 @@
 package io.stowage.tools.cluster;
 
+import java.util.stream.Stream;
+import io.stowage.client.blocking.SpaceRow;
+import java.util.Set;
+import java.util.Comparator;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.server.health.Blockers;
+import io.stowage.server.health.Blocker;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.HolderRow;
 import io.stowage.client.blocking.ObstacleRow;
@@ -19,15 +26,30 @@ final class Holdouts {
     private static final int NAMED_MAX = 3;
 
     private final Map<Integer, HolderRow> holders = new TreeMap<>();
-    private final Map<Integer, ObstacleRow> obstacles;
-    private final Map<Integer, RecoveryRow> recovery;
+    private final List<Integer> holding;
+    private final Blockers blockers;
 
-    Holdouts(final BlockingOperator operator, final Collection<Integer> chunks) {
-        for (final int chunk : chunks) {
-            operator.holders(chunk).forEach(row -> holders.merge(row.em(), row, Holdouts::sum));
+    Holdouts(final BlockingQueries state, final Collection<Integer> chunks) {
+        final Set<Integer> set = Set.copyOf(chunks);
+        holding = (set.isEmpty() ? List.<SpaceRow>of() : state.space()).stream()
+                .filter(row -> set.contains(row.chunk()) && holdsAnything(row))
+                .map(SpaceRow::chunk)
+                .distinct()
+                .toList();
+        for (final int chunk : holding) {
+            state.holders(chunk).forEach(row -> holders.merge(row.em(), row, Holdouts::sum));
         }
-        obstacles = operator.obstacles().stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
-        recovery = operator.recovery().stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
+        blockers = Blockers.of(state);
+    }
+
+    /** Segments, or reservations for some. */
+    static boolean holdsAnything(final SpaceRow row) {
+        return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() > 0;
+    }
+
+    /** The chunks that are not empty. */
+    List<Integer> holding() {
+        return holding;
     }
 
     boolean isEmpty() {
@@ -43,22 +65,18 @@ final class Holdouts {
 
     /** What no waiting mends; a line stays the same while its cause lasts. */
     List<String> remedies() {
-        final List<String> lines = new ArrayList<>();
-        for (final int em : holders.keySet()) {
-            final ObstacleRow obstacle = obstacles.get(em);
-            final RecoveryRow work = recovery.get(em);
-            if (silentMs(em) > 0) {
-                lines.add("extent manager " + em + " is silent, and nobody else moves its segments; start it, or give"
-                        + " up all its data with 'stowage em remove " + em + "'");
-            } else if (obstacle != null && obstacle.unrecoverable() > 0) {
-                lines.add("extent manager " + em + " has segments of which too little is left to rebuild them; bring a"
-                        + " lost disk back, or delete their extents");
-            } else if (work != null && work.waitingForSpace() > 0) {
-                lines.add("extent manager " + em + " finds no room or no source for some segments; add a disk or a"
-                        + " node, or end a maintenance ('stowage explain' says which)");
-            }
-        }
-        return lines;
+        return blockers().filter(blocker -> !blocker.passes()).map(Holdouts::remedy).toList();
+    }
+
+    void addTo(final Lines lines) {
+        lines.add("waits for", isEmpty() ? "" : text())
+                .add("helps", blockers().sorted(Comparator.comparing(Blocker::cause)).map(Holdouts::remedy).toList());
+    }
+
+    List<Map<String, @Nullable Object>> blockersJson() {
+        return blockers()
+                .map(blocker -> Json.object("em", blocker.em(), "cause", blocker.cause(), "detail", blocker.detail(), "hint", blocker.remedy()))
+                .toList();
     }
 
     List<Map<String, @Nullable Object>> json() {
@@ -67,7 +85,7 @@ final class Holdouts {
                         "em", row.em(),
                         "segments", row.segments(),
                         "reservedBytes", row.reservedBytes(),
-                        "silentMs", silentMs(row.em())))
+                        "silentMs", blockers.silentMs(row.em())))
                 .toList();
     }
 
@@ -79,18 +97,21 @@ final class Holdouts {
         if (row.reservedBytes() > 0) {
             parts.add(Text.bytes(row.reservedBytes()) + " reserved");
         }
-        if (silentMs(row.em()) > 0) {
-            parts.add("silent for " + Text.duration(silentMs(row.em())));
-        }
+        blockers.find(row.em(), row.segments() > 0)
+                .ifPresent(blocker -> parts.add(blocker.detail().replace("has been silent", "silent")));
         return row.em() + " (" + String.join(", ", parts) + ')';
     }
 
-    private long silentMs(final int em) {
-        final ObstacleRow obstacle = obstacles.get(em);
-        return obstacle == null ? 0 : obstacle.silentMs();
+    private Stream<Blocker> blockers() {
+        return holders.values().stream().flatMap(row -> blockers.find(row.em(), row.segments() > 0).stream());
+    }
+
+    private static String remedy(final Blocker blocker) {
+        return blocker.text() + "; " + blocker.remedy();
     }
 
     private static HolderRow sum(final HolderRow one, final HolderRow other) {
-        return new HolderRow(one.em(), one.segments() + other.segments(), one.reservedBytes() + other.reservedBytes());
+        return new HolderRow(
+                one.em(), one.segments() + other.segments(), one.reservedBytes() + other.reservedBytes(), Math.min(one.narrowest(), other.narrowest()));
     }
 }

@@ -25,16 +25,18 @@ import picocli.CommandLine.Parameters;
 /** Nodes: the physical machines. */
 @Command(
         name = "node",
-        description = "Nodes: list, show, register, move, rename, replace, remove, maintenance.",
+        description = "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
             NodeCommand.Register.class,
             NodeCommand.Move.class,
             NodeCommand.Rename.class,
+            DrainCommands.OfNodes.class,
             NodeDrains.Replace.class,
             NodeDrains.Remove.class,
-            NodeCommand.Maintenance.class
+            NodeCommand.Maintenance.class,
+            MayStop.class
         })
 public final class NodeCommand extends Group {
     private static final String NONE =

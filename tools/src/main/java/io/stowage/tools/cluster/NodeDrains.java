@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import java.util.function.ToIntFunction;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
@@ -48,14 +49,19 @@ final class NodeDrains {
         /** @param chunks of the node, the oldest first. */
         abstract int act(BlockingOperator operator, Fleet fleet, NodeRow node, List<ChunkRow> chunks);
 
-        final Drain drain(
+        /** @param end what follows once the drain has been waited for, or left; gives the exit status. */
+        final int drain(
                 final BlockingOperator operator,
                 final Fleet fleet,
                 final List<ChunkRow> chunks,
-                final String question) {
-            final Drain drain = new Drain(operator, terminal(), fleet, chunks);
-            drain.run(question, confirmation, options);
-            return drain;
+                final String question,
+                final ToIntFunction<Drain> end) {
+            final Drain drain = new Drain(operator, terminal(), fleet, chunks, true);
+            if (options.isDryRun()) {
+                return drain.preview(this);
+            }
+            drain.run(question, confirmation, options, false);
+            return end.applyAsInt(drain);
         }
 
         /** For questions. */
@@ -74,9 +80,12 @@ final class NodeDrains {
             final int id = node.node();
             final String question =
                     "Forget " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
-            final Drain drain = drain(operator, fleet, chunks, question);
+            return drain(operator, fleet, chunks, question, drain -> forget(operator, fleet, id, chunks, drain));
+        }
+
+        private int forget(final BlockingOperator operator, final Fleet fleet, final int id, final List<ChunkRow> chunks, final Drain drain) {
             if (!drain.isDone()) {
-                return tell(drain.outcome(), drain.unfinished("node " + id), drain.json("node", id));
+                return tell(drain.outcome(), drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id));
             }
             return tell(
                     operator.command(() -> operator.client().removeNode(id)),
@@ -108,19 +117,15 @@ final class NodeDrains {
             final List<ChunkRow> old = ofOldMachine(chunks, fleet.nodeName(id));
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
             final String kept = "what joined later is taken for the new machine, and stays: " + Drain.names(staying);
-            final Drain drain = drain(
-                    operator,
-                    fleet,
-                    old,
-                    "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
-                            + (staying.isEmpty() ? "" : " (" + kept + ')') + '?');
+            final String question = "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
+                            + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
             final String done = staying.isEmpty()
                     ? "node " + id
                             + " has no chunks any more: the old machine may be switched off now, and the new one is"
                             + " awaited at " + node.dataIp() + ", with empty disks"
                     : "node " + id + " is rid of its old chunks; " + kept;
-            return tell(
-                    drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id), drain.json("node", id));
+            return drain(operator, fleet, old, question, drain -> tell(
+                    drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id)));
         }
 
         /**

@@ -1,5 +1,10 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.Role;
+import org.jspecify.annotations.Nullable;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
@@ -26,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What a pool still takes once some chunks are gone. An engine in this process finds it by the same rules: it is told the cluster's settings, and of the chunks that
- * stay, which are empty there.
+ * stay, which are empty there, or hold what they are to hold.
  */
 final class PoolWithout {
     private static final JsonMapper JSON = new JsonMapper();
@@ -94,34 +99,58 @@ final class PoolWithout {
 
     /** How much new data may fill in all; 0: an extent finds too few nodes. */
     private long fillable(final Tier tier, final int widest) {
+        final HeadroomRow room = headroom(tier, widest, Map.of());
+        return room == null ? 0 : room.newBytes();
+    }
+
+    /**
+     * What the tier could take and lose if its chunks held so many bytes, by their ids.
+     *
+     * @return null: an extent finds too few nodes.
+     */
+    @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
         final int count = Math.max(Limits.small().chunks(), left.size());
-        final Limits limits = new Limits(count, 3 * count, 1, count, 1, count, 1, count);
+        final Limits limits = new Limits(count, 3 * count, 1, count, 1, count, count, count);
         try (EngineTarget engine = new EngineTarget(limits, false)) {
             final ScenarioRunner runner = new ScenarioRunner(engine);
             config.stream()
                     .filter(ConfigRow::changed)
                     .forEach(row -> runner.runLine(
                             Json.line(Json.object("command", "setConfig", "key", row.key(), "value", row.value()))));
+            final List<Map<String, @Nullable Object>> held = new ArrayList<>();
             for (int i = 0; i < left.size(); i++) {
                 register(runner, left.get(i), i + 1, tier);
-            }
-            runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":1}");
-            final JsonNode granted =
-                    JSON.readTree(runner.runLine("{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,"
-                            + "\"items\":[{\"tier\":\"" + tier
-                            + "\",\"provision\":\"THICK\",\"extents\":1,\"segmentBytes\":1,"
-                            + "\"replicas\":" + widest + "}]}"));
-            if (!granted.path("result").asString("").equals("OK")) {
-                return 0;
-            }
-            for (final JsonNode row :
-                    JSON.readTree(runner.runLine("{\"command\":\"headroom\"}")).path("rows")) {
-                if (row.path("tier").asString("").equals(tier.name())) {
-                    return row.path("newBytes").asLong(0);
+                final long bytes = heldBytes.getOrDefault(left.get(i).chunk(), 0L);
+                if (bytes > 0) {
+                    held.add(Json.object("chunk", i + 1, "tier", tier, "provision", "THICK", "segments", 1, "bytes", bytes));
                 }
             }
-            return 0;
+            runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":1}");
+            final String granted = runner.runLine("{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,"
+                    + "\"items\":[{\"tier\":\"" + tier + "\",\"provision\":\"THICK\",\"extents\":1,\"segmentBytes\":1,"
+                    + "\"replicas\":" + widest + "}]}");
+            if (!isOk(granted)
+                    || (!held.isEmpty()
+                            && !isOk(runner.runLine(Json.line(Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
+                return null;
+            }
+            return queries(engine).headroom().stream().filter(row -> row.tier() == tier).findFirst().orElse(null);
         }
+    }
+
+    private static boolean isOk(final String reply) {
+        return JSON.readTree(reply).path("result").asString("").equals("OK");
+    }
+
+    private static BlockingQueries queries(final EngineTarget engine) {
+        return BlockingQueries.over((frame, length) -> {
+            new CommandHeaderEncoder()
+                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                    .clusterHigh(engine.clusterHigh())
+                    .clusterLow(engine.clusterLow())
+                    .role(Role.OPERATOR);
+            return engine.exchange(frame, length);
+        });
     }
 
     private void register(final ScenarioRunner runner, final ChunkRow chunk, final int id, final Tier tier) {

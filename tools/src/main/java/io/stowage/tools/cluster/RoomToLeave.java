@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Whether the chunks that stay can take what others hold. It judges by sums: only the extent managers know the extents. */
+/** Whether the chunks that stay can take what others hold. By sums, for servers below level 3 of the rules, which cannot be asked. */
 final class RoomToLeave {
     private static final long WHOLE_PPM = 1_000_000;
 
@@ -25,14 +26,12 @@ final class RoomToLeave {
     private final Set<Integer> leaving;
     private final List<ConfigRow> config;
     private final List<SpaceRow> space;
-    private final List<LossRow> losses;
 
-    RoomToLeave(final BlockingOperator operator, final Fleet fleet, final Set<Integer> leaving) {
+    RoomToLeave(final BlockingQueries operator, final Fleet fleet, final Set<Integer> leaving) {
         this.fleet = fleet;
         this.leaving = leaving;
         config = operator.config();
         space = operator.space();
-        losses = operator.worstLosses();
     }
 
     private record PoolTier(int pool, Tier tier) {}
@@ -52,37 +51,14 @@ final class RoomToLeave {
                 space.stream().filter(row -> placeOf(row).equals(place)).toList();
         final long heldBytes = rows.stream().mapToLong(SpaceRow::allocated).sum();
         final long limitPpm = limitPpm(rows);
-        final boolean isByNode = setting(ConfigKey.MIN_SPREAD) != 0;
-        final Map<Integer, Long> limitByDomain = new PoolWithout(fleet, config, place.pool(), leaving)
-                .left().stream()
-                        .filter(chunk -> PoolWithout.capacity(chunk, place.tier()) > 0)
-                        .collect(Collectors.toMap(
-                                isByNode ? ChunkRow::node : ChunkRow::chunk,
-                                chunk -> ConfigTable.share(PoolWithout.capacity(chunk, place.tier()), limitPpm),
-                                Long::sum,
-                                TreeMap::new));
-        final String where = "pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier)";
-        final int widest = widest(place);
-        if (limitByDomain.size() < widest) {
-            return Optional.of(where + " has extents of " + Text.count(widest, "segment") + ", and would be left with "
-                    + Text.count(limitByDomain.size(), isByNode ? "node" : "chunk") + "; first add a disk"
-                    + (isByNode ? " on a node that is not one of these" : ""));
-        }
-        final long limitBytes =
-                limitByDomain.values().stream().mapToLong(Long::longValue).sum();
-        if (limitBytes < heldBytes) {
-            return Optional.of(where + " holds " + Text.bytes(heldBytes) + ", and the chunks that stay take "
-                    + Text.bytes(limitBytes) + "; first add disks, or delete data, for "
-                    + Text.bytes(heldBytes - limitBytes));
-        }
-        // With no node to spare each has a segment of every extent, and room on the others is of no use.
-        final long eachBytes = isByNode && limitByDomain.size() == widest ? heldBytes / widest : 0;
-        return limitByDomain.entrySet().stream()
-                .filter(node -> node.getValue() < eachBytes)
-                .findFirst()
-                .map(node -> "each of the " + widest + " nodes of " + where + " must hold " + Text.bytes(eachBytes)
-                        + ", and " + fleet.nodeName(node.getKey()) + " would take " + Text.bytes(node.getValue())
-                        + "; first add a disk there, or a node");
+        final long limitBytes = new PoolWithout(fleet, config, place.pool(), leaving).left().stream()
+                .mapToLong(chunk -> ConfigTable.share(PoolWithout.capacity(chunk, place.tier()), limitPpm))
+                .sum();
+        return limitBytes >= heldBytes
+                ? Optional.empty()
+                : Optional.of("pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier) holds " + Text.bytes(heldBytes)
+                        + ", and the chunks that stay take " + Text.bytes(limitBytes) + "; first add disks, or delete data, for "
+                        + Text.bytes(heldBytes - limitBytes));
     }
 
     /** How full a copy may make a chunk: a rebuild may use more of it than a move. */
@@ -97,14 +73,6 @@ final class RoomToLeave {
         return Math.min(
                 WHOLE_PPM - setting(ConfigKey.HEADROOM_NEW_PPM),
                 isThin ? setting(ConfigKey.THIN_WATERMARK_PPM) : WHOLE_PPM);
-    }
-
-    /** 1 where the server does not know. */
-    private int widest(final PoolTier place) {
-        return losses.stream()
-                .filter(loss -> loss.pool() == place.pool() && loss.tier() == place.tier())
-                .mapToInt(LossRow::widest)
-                .reduce(1, Math::max);
     }
 
     private PoolTier placeOf(final SpaceRow row) {

@@ -223,10 +223,10 @@ class AllStatesTest {
     }
 
     /** Nodes of one chunk each, on an engine in this thread. */
-    private static final class Site implements AutoCloseable {
+    static final class Site implements AutoCloseable {
         private final EngineTarget engine = new EngineTarget(new Limits(32, 32, 2, 64, 4, 64, 64, 64), false);
         private final ScenarioRunner runner = new ScenarioRunner(engine);
-        private final BlockingQueries queries = BlockingQueries.over((frame, length) -> {
+        final BlockingQueries queries = BlockingQueries.over((frame, length) -> {
             new CommandHeaderEncoder()
                     .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
                     .clusterHigh(engine.clusterHigh())
@@ -309,8 +309,13 @@ class AllStatesTest {
             run("{'command':'reportSpace','em':21,'version':%d,'rows':[%s]}".formatted(version, rows));
         }
 
+        /** Whatever the answer is. */
+        void ask(final String line) {
+            runner.runLine(line.replace('\'', '"'));
+        }
+
         void run(final String command) {
-            runner.runLine(command.replace('\'', '"'));
+            ask(command);
             runner.runLine("{\"expect\":{\"result\":\"OK\"}}");
         }
 

@@ -35,6 +35,8 @@ final class JsonFacts {
             em show               | SERVER 1000
             em slots              | SERVER
             recover status        | SERVER
+            rebalance status      | SERVER
+            rebalance preview     | SERVER
             config set            | SERVER HIGH_WATER_PPM 80%
             config show           | SERVER
             config describe       | SERVER HIGH_WATER_PPM
@@ -70,6 +72,14 @@ final class JsonFacts {
             "pool remove",
             "capability hold",
             "capability release",
+            "chunk drain",
+            "node drain",
+            "node may-stop",
+            "rebalance exclude",
+            "rebalance include",
+            "rebalance pause",
+            "rebalance resume",
+            "rebalance window",
             // They are empty where no agent runs.
             "capability list",
             "chunk peers",

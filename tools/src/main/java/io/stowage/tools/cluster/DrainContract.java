@@ -1,0 +1,175 @@
+package io.stowage.tools.cluster;
+
+import java.util.Set;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import io.stowage.server.health.MoveWords;
+import java.util.Map;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.codecs.ConfigKey;
+import java.util.stream.Collectors;
+import java.util.Collection;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.server.health.Moves;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.output.Json;
+import io.stowage.tools.output.Text;
+import java.util.List;
+
+/** What the server says about emptying a set of chunks: whether it can be done, how far it is, and what is left afterwards. */
+final class DrainContract {
+    private static final long WHOLE_PPM = 1_000_000;
+
+    private final Fleet fleet;
+    private final Collection<Integer> chunks;
+    private final List<DrainRow> rows;
+    private final Optional<String> lack;
+    private final boolean isByNode;
+
+    private DrainContract(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
+        this.fleet = fleet;
+        this.chunks = List.copyOf(chunks);
+        final boolean isSteered = Moves.areSteered(state);
+        // To the server an empty set is that of all chunks which leave.
+        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(chunks) : List.of();
+        isByNode = state.config().stream().anyMatch(row -> row.key() == ConfigKey.MIN_SPREAD && row.value() != 0);
+        lack = isSteered
+                ? rows.stream().filter(row -> !row.feasible()).findFirst().map(this::lack)
+                : new RoomToLeave(state, fleet, Set.copyOf(chunks)).lack();
+    }
+
+    /** Below level 3 of the rules it knows only what is lacking, by sums. */
+    static DrainContract of(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
+        return new DrainContract(state, fleet, chunks);
+    }
+
+    /** What is lacking, and what helps; none where it is feasible. */
+    Optional<String> lack() {
+        return lack;
+    }
+
+    long leftBytes() {
+        return rows.stream().mapToLong(DrainRow::leftBytes).sum();
+    }
+
+    long startBytes() {
+        return rows.stream().mapToLong(DrainRow::startBytes).sum();
+    }
+
+    /** Pools are emptied side by side, so the slowest tells the end. */
+    long soonestMs() {
+        return latestMs() == 0 ? 0 : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
+    }
+
+    /** 0: not known. */
+    long latestMs() {
+        return lack.isPresent() || rows.stream().anyMatch(row -> row.leftBytes() > 0 && row.latestMs() == 0)
+                ? 0
+                : rows.stream().mapToLong(DrainRow::latestMs).max().orElse(0);
+    }
+
+    String time() {
+        return lack.isPresent() ? "without end, until there is room" : MoveWords.range(soonestMs(), latestMs());
+    }
+
+    /** What an operator should know although it is feasible. */
+    List<String> warnings() {
+        return rows.stream()
+                .filter(row -> row.feasible() && row.lessSpread() && row.leftBytes() > 0)
+                .map(row -> "in " + where(row) + ' ' + lessSpread(row))
+                .toList();
+    }
+
+    /** Sentences for a question; empty where nothing is to be moved. */
+    String brief() {
+        return leftBytes() == 0
+                ? ""
+                : " To move: " + Text.bytes(leftBytes()) + "; time: " + time() + '.'
+                        + rows.stream()
+                                .filter(row -> row.feasible() && row.leftBytes() > 0)
+                                .map(row -> " Afterwards in " + where(row) + ' ' + losable(row) + '.')
+                                .collect(Collectors.joining());
+    }
+
+    void addTo(final Lines lines) {
+        lines.gap().add("drain", Text.count(chunks.size(), "chunk")
+                + (chunks.isEmpty() ? "" : " on " + Lines.some(chunks.stream().map(chunk -> fleet.nodeName(fleet.nodeOf(chunk))).distinct().toList())));
+        if (rows.isEmpty()) {
+            lines.add("feasible", lack.map(text -> "no: " + text).orElse("yes"));
+        }
+        rows.forEach(row -> addTo(lines, row));
+    }
+
+    private void addTo(final Lines lines, final DrainRow row) {
+        lines.add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
+                .add("feasible", row.feasible() ? "yes" : "no: " + lack(row))
+                .add("to move", row.leftBytes() == 0
+                        ? "nothing"
+                        : Text.bytes(row.leftBytes()) + " in " + Text.count(row.segments(), "segment")
+                                + (row.storedBytes() < row.leftBytes() ? ", which store " + Text.bytes(row.storedBytes()) : ""));
+        if (row.runningMs() > 0 && row.startBytes() > 0) {
+            lines.add("progress", MoveWords.progress(row.startBytes() - row.leftBytes(), row.leftBytes())
+                    + (row.leftBytes() == 0 ? "" : " in " + Text.duration(row.runningMs())));
+        }
+        if (row.feasible()) {
+            lines.add("time", row.leftBytes() == 0 ? "" : MoveWords.range(row.soonestMs(), row.latestMs()))
+                    .add("then", "the fullest chunk is " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " full; " + losable(row))
+                    .add("spread", row.lessSpread() ? lessSpread(row) : "");
+        }
+    }
+
+    List<Map<String, @Nullable Object>> json() {
+        return rows.stream()
+                .map(row -> Json.object(
+                        "pool", row.pool(),
+                        "name", fleet.poolName(row.pool()),
+                        "tier", row.tier(),
+                        "feasible", row.feasible(),
+                        "missingBytes", row.missingBytes(),
+                        "places", row.places(),
+                        "widest", row.widest(),
+                        "startBytes", row.startBytes(),
+                        "leftBytes", row.leftBytes(),
+                        "storedBytes", row.storedBytes(),
+                        "segments", row.segments(),
+                        "runningMs", row.runningMs(),
+                        "idleMs", row.idleMs(),
+                        "soonestMs", row.soonestMs(),
+                        "latestMs", row.latestMs(),
+                        "lessSpread", row.lessSpread(),
+                        "fullestAfterPpm", row.fullestAfterPpm(),
+                        "roomAfterBytes", row.roomAfterBytes(),
+                        "losableAfter", Json.object(
+                                "chunks", row.losableChunks(), "nodes", row.losableNodes(), "racks", row.losableRacks(), "zones", row.losableZones())))
+                .toList();
+    }
+
+    /** What a drain that is not feasible lacks, and what helps. */
+    private String lack(final DrainRow row) {
+final String where = where(row);
+        if (row.places() < Math.max(1, row.widest())) {
+            return where + (row.widest() == 0 ? "" : " has extents of " + Text.count(row.widest(), "segment") + ", and")
+                    + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk") + "; first add a disk"
+                    + (isByNode ? " on a node that is not one of these" : "") + ", bring back what is silent, or end a maintenance";
+        }
+        return "the chunks that stay in " + where + " lack room for " + Text.bytes(row.missingBytes())
+                + "; first add disks, or delete data"
+                + (isByNode && row.places() == row.widest()
+                        ? ". Each of its " + row.places() + " nodes must hold a segment of every extent, so add them to the smallest, or on a further node"
+                        : "");
+    }
+
+    private String where(final DrainRow row) {
+        return "pool " + fleet.poolName(row.pool()) + " (" + row.tier() + " tier)";
+    }
+
+    private static String lessSpread(final DrainRow row) {
+        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: over " + Text.count(row.racks(), "rack")
+                + " in " + Text.count(row.zones(), "zone");
+    }
+
+    private static String losable(final DrainRow row) {
+        final String ways = HeadroomWords.ways(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
+        return ways.isEmpty() ? "not all of a lost chunk could be rebuilt" : "you can lose " + ways + ", and all can be rebuilt";
+    }
+}

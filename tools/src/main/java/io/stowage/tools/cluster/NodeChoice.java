@@ -1,0 +1,89 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.tools.ToolException;
+import java.util.stream.Stream;
+import java.util.Set;
+import io.stowage.client.blocking.NodeRow;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import io.stowage.client.blocking.ChunkRow;
+import java.util.ArrayList;
+import io.stowage.server.health.Fleet;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Option;
+import java.util.List;
+
+/** A set of nodes, by their names and racks. A mixin. */
+final class NodeChoice {
+    @Parameters(paramLabel = "NODE", arity = "0..*", split = ",", description = "Nodes: id, name or IP.")
+    private List<Named> named = new ArrayList<>();
+
+    @Option(
+            names = "--rack",
+            paramLabel = "RACK",
+            split = ",",
+            description = "All nodes of these racks; ZONE/RACK where several zones have one of that name.")
+    private List<String> racks = new ArrayList<>();
+
+    boolean isEmpty() {
+        return named.isEmpty() && racks.isEmpty();
+    }
+
+    void require(final CommandSpec spec) {
+        if (isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "name nodes, or a rack with --rack");
+        }
+    }
+
+    /** In the order of their ids. */
+    List<NodeRow> nodes(final Fleet fleet) {
+        return Stream.concat(
+                        named.stream().map(each -> node(fleet, each)),
+                        racks.stream().flatMap(rack -> rack(fleet, rack.strip()).stream()))
+                .distinct()
+                .sorted(Comparator.comparingInt(NodeRow::node))
+                .toList();
+    }
+
+    /** In the order of their ids. */
+    List<ChunkRow> chunks(final Fleet fleet) {
+        final Set<Integer> ids = nodes(fleet).stream().map(NodeRow::node).collect(Collectors.toSet());
+        return fleet.chunks().stream()
+                .filter(chunk -> ids.contains(chunk.node()))
+                .sorted(Comparator.comparingInt(ChunkRow::chunk))
+                .toList();
+    }
+
+    /** As in {@code n1, n2}. */
+    String names(final Fleet fleet) {
+        return Lines.some(nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());
+    }
+
+    private static NodeRow node(final Fleet fleet, final Named named) {
+        final NodeRow node = named.id().isPresent() ? fleet.node(named.id().orElseThrow()) : FleetSearch.node(fleet, named.text());
+        if (node == null) {
+            throw new ToolException("no node " + named.text() + "; 'stowage node list' shows all");
+        }
+        return node;
+    }
+
+    private static List<NodeRow> rack(final Fleet fleet, final String name) {
+        final List<NodeRow> found = fleet.nodes().stream()
+                .filter(node -> name.equals(node.rack()) || name.equals(path(node)))
+                .toList();
+        final List<String> paths = found.stream().map(NodeChoice::path).distinct().sorted().toList();
+        if (paths.size() != 1) {
+            throw new ToolException(
+                    paths.isEmpty()
+                            ? "no rack '" + name + "'; 'stowage topology show' shows all"
+                            : "which rack? There are " + Lines.some(paths));
+        }
+        return found;
+    }
+
+    private static String path(final NodeRow node) {
+        return node.zone() + '/' + node.rack();
+    }
+}

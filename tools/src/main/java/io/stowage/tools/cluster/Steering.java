@@ -1,0 +1,27 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.RulesStatus;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.tools.ToolException;
+
+/** Balance, drains of sets and the stop check came with level 3 of the rules. */
+final class Steering {
+    private Steering() {}
+
+    /**
+     * Goes on only where the server knows them.
+     *
+     * @param what as in {@code balance}.
+     */
+    static void require(final BlockingQueries state, final String what) {
+        final RulesStatus rules = state.rules();
+        if (rules.newestLevel() < RulesLevel.V0_3) {
+            throw new ToolException(what + " needs a server of version 0.3 or later; upgrade this one (docs/upgrade.md)");
+        }
+        if (rules.level() < RulesLevel.V0_3) {
+            throw new ToolException(what + " needs level 3 of the rules, and the cluster is at level " + rules.level()
+                    + "; 'stowage status' tells what holds it back");
+        }
+    }
+}
