@@ -37,6 +37,7 @@ final class JsonFacts {
             recover status        | SERVER
             rebalance status      | SERVER
             rebalance preview     | SERVER
+            plan                  | SERVER
             config set            | SERVER HIGH_WATER_PPM 80%
             config show           | SERVER
             config describe       | SERVER HIGH_WATER_PPM
