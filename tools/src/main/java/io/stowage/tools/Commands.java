@@ -1,6 +1,5 @@
 package io.stowage.tools;
 
-import io.stowage.tools.cluster.RebalanceCommand;
 import io.stowage.tools.agent.Agent;
 import io.stowage.tools.agent.Up;
 import io.stowage.tools.cluster.CapabilityCommand;
@@ -10,6 +9,7 @@ import io.stowage.tools.cluster.EmCommand;
 import io.stowage.tools.cluster.HealthCommand;
 import io.stowage.tools.cluster.NodeCommand;
 import io.stowage.tools.cluster.PoolCommand;
+import io.stowage.tools.cluster.RebalanceCommand;
 import io.stowage.tools.cluster.RecoverCommand;
 import io.stowage.tools.cluster.Status;
 import io.stowage.tools.cluster.Top;

@@ -1,7 +1,5 @@
 package io.stowage.tools;
 
-import java.util.List;
-
 /** What the program ends with. */
 public final class ExitCode {
     /** Done. */

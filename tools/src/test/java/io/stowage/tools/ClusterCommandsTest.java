@@ -123,10 +123,10 @@ class ClusterCommandsTest {
         final String warning = "warning: the pool takes no new data on its CAPACITY tier once this chunk is gone: ";
         assertThat(server.run("chunk", "remove", "3").err())
                 .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\n")
-.contains("lack room for", "\nstowage: Remove chunk 3");
+                .contains("lack room for", "\nstowage: Remove chunk 3");
         final Cli.Result removed = server.run("chunk", "remove", "3", "--yes", "--json");
         assertThat(removed.status()).isZero();
-assertThat(removed.err()).startsWith(warning);
+        assertThat(removed.err()).startsWith(warning);
         assertThat(Cli.parse(removed.out()).get("result").stringValue()).isEqualTo("OK");
     }
 
@@ -137,7 +137,10 @@ assertThat(removed.err()).startsWith(warning);
         final Cli.Result removed = server.run("chunk", "remove", "3", "--yes");
 
         assertThat(removed.status()).isZero();
-        assertThat(removed.err()).contains("once this chunk is gone: too few nodes are left for extents of 3 segments\n", "would be left with 2 nodes");
+        assertThat(removed.err())
+                .contains(
+                        "once this chunk is gone: too few nodes are left for extents of 3 segments\n",
+                        "would be left with 2 nodes");
     }
 
     @Test

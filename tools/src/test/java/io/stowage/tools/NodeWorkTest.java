@@ -97,7 +97,8 @@ class NodeWorkTest {
         addChunk(4, 3, 1024);
         assertThat(chunks("health")).contains("DISCONNECTED");
 
-        assertThat(server.run("node", "replace", "n3", "--yes").complaint(ExitCode.FAILED)).contains("end a maintenance");
+        assertThat(server.run("node", "replace", "n3", "--yes").complaint(ExitCode.FAILED))
+                .contains("end a maintenance");
 
         Cli.Result waiting;
         do {
@@ -160,17 +161,23 @@ class NodeWorkTest {
         assertThat(lacking.status()).isEqualTo(ExitCode.NO);
         assertThat(lacking.out()).containsIgnoringWhitespaces("feasible no", "would be left with 2 nodes");
         addChunk(5, 5, 1024);
-        assertThat(server.run("node", "remove", "n3", "--dry-run", "--json").json().get("feasible").booleanValue()).isTrue();
+        assertThat(server.run("node", "remove", "n3", "--dry-run", "--json")
+                        .json()
+                        .get("feasible")
+                        .booleanValue())
+                .isTrue();
         assertThat(chunks("adminState")).containsOnly("IN_USE");
 
-        assertThat(server.run("node", "drain", "n2", "--rack", "z1/r3", "--yes", "--no-wait").text())
+        assertThat(server.run("node", "drain", "n2", "--rack", "z1/r3", "--yes", "--no-wait")
+                        .text())
                 .contains("2 chunks on n2, n3", "feasible  yes", "1.2 TiB in 1,200 segments", "0 B of 1.2 TiB moved");
         assertThat(chunks("adminState")).containsExactly("IN_USE", "REMOVING", "REMOVING", "IN_USE", "IN_USE");
         assertThat(server.run("node", "drain", "n2,n3", "--cancel").text()).isEqualTo("in use again: chunks 2, 3\n");
 
         server.run("chunk", "drain", "2", "3", "--yes", "--no-wait").text();
         holds(600, 1, 3, 4);
-        final JsonNode half = server.run("node", "drain", "n2", "n3", "--no-wait", "--json").json();
+        final JsonNode half =
+                server.run("node", "drain", "n2", "n3", "--no-wait", "--json").json();
         assertThat(half.get("leftBytes").longValue()).isEqualTo(600 * GIB);
         assertThat(half.get("startBytes").longValue()).isEqualTo(1200 * GIB);
 
@@ -186,7 +193,8 @@ class NodeWorkTest {
     void shouldSteerBalance() {
         addChunk(4, 4, 1024);
         server.run("rebalance", "pause").text();
-        assertThat(server.run("rebalance", "window", "mon-fri", "22:00-06:00", "UTC-5").text())
+        assertThat(server.run("rebalance", "window", "mon-fri", "22:00-06:00", "UTC-5")
+                        .text())
                 .containsIgnoringWhitespaces("Mon,Tue,Wed,Thu,Fri 22:00-06:00 UTC-05:00", "balance is paused");
         server.run("rebalance", "exclude", "n1", "--chunk", "2").text();
         server.run("rebalance", "include", "--rack", "r2").text();
@@ -208,17 +216,21 @@ class NodeWorkTest {
             shown = server.run("status").text();
         } while (!shown.contains("\nbalance "));
         assertThat(shown).contains("balance   0 B of 400 GiB moved");
-        assertThat(server.run("config", "set", "MOVE_SLOTS_PER_CHUNK", "0").err()).contains("stops drains too");
+        assertThat(server.run("config", "set", "MOVE_SLOTS_PER_CHUNK", "0").err())
+                .contains("stops drains too");
     }
 
     @Test
     void shouldSayWhatNeedsLevelThreeAndRemoveWithoutIt(@TempDir final Path other) {
         try (TestServer held = TestServer.launch(other, UpgradePolicy.HOLD).fill()) {
             for (final String command : List.of("rebalance status", "node drain n1", "node may-stop n1")) {
-                assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED)).contains("needs level 3 of the rules");
+                assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED))
+                        .contains("needs level 3 of the rules");
             }
-            held.run("alloc", "--replicas", "3", "--count", "7", "--thick", "--segment-size", "100GiB").text();
-            assertThat(held.run("node", "remove", "n3", "--yes").complaint(ExitCode.FAILED)).contains("first add disks");
+            held.run("alloc", "--replicas", "3", "--count", "7", "--thick", "--segment-size", "100GiB")
+                    .text();
+            assertThat(held.run("node", "remove", "n3", "--yes").complaint(ExitCode.FAILED))
+                    .contains("first add disks");
         }
     }
 

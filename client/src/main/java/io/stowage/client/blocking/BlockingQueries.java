@@ -386,7 +386,13 @@ public sealed class BlockingQueries permits BlockingOperator {
         return row.chunkSegments() == EmsReplyDecoder.RowsDecoder.chunkSegmentsNullValue()
                         || (row.chunkSegments() | row.chunkReservedBytes()) == 0
                 ? null
-                : new HolderRow((int) row.em(), row.chunkSegments(), row.chunkReservedBytes(), row.chunkNarrowest() == EmsReplyDecoder.RowsDecoder.chunkNarrowestNullValue() ? 0 : row.chunkNarrowest());
+                : new HolderRow(
+                        (int) row.em(),
+                        row.chunkSegments(),
+                        row.chunkReservedBytes(),
+                        row.chunkNarrowest() == EmsReplyDecoder.RowsDecoder.chunkNarrowestNullValue()
+                                ? 0
+                                : row.chunkNarrowest());
     }
 
     /**

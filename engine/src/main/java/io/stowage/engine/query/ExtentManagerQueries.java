@@ -1,6 +1,5 @@
 package io.stowage.engine.query;
 
-import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.EmsQueryDecoder;
@@ -19,6 +18,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
+import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.ReservationTable;
@@ -108,7 +108,7 @@ final class ExtentManagerQueries {
                         .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()))
                         .chunkSegments(chunk == RowTable.NONE ? 0 : segmentsOn(em, chunk))
                         .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk))
-.chunkNarrowest((short) (chunk == RowTable.NONE ? 0 : narrowestOn(em, chunk)));
+                        .chunkNarrowest((short) (chunk == RowTable.NONE ? 0 : narrowestOn(em, chunk)));
                 leaving.encode(rows, em);
                 encodeMoves(rows, em, query.timestampMs());
                 left--;

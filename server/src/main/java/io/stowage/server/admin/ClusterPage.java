@@ -1,13 +1,11 @@
 package io.stowage.server.admin;
 
-import io.stowage.server.health.Moves;
-import io.stowage.client.blocking.DrainRow;
-import io.stowage.codecs.BalanceState;
-import io.stowage.client.blocking.BalanceRow;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.RecoveryRow;
@@ -16,6 +14,7 @@ import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
@@ -27,6 +26,7 @@ import io.stowage.server.health.Finding;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Missing;
+import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -106,10 +106,15 @@ final class ClusterPage {
                 continue;
             }
             final String tier = lower(row.tier());
-            for (final BalanceState each : EnumSet.complementOf(EnumSet.of(BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
+            for (final BalanceState each :
+                    EnumSet.complementOf(EnumSet.of(BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
                 page.add(Metrics.BALANCE_STATE, row.state() == each ? 1 : 0, pool, tier, lower(each));
             }
-            page.add(Metrics.BALANCE_TO_MOVE, row.state() == BalanceState.EVEN ? 0 : row.toMoveBytes() + row.underWayBytes(), pool, tier);
+            page.add(
+                    Metrics.BALANCE_TO_MOVE,
+                    row.state() == BalanceState.EVEN ? 0 : row.toMoveBytes() + row.underWayBytes(),
+                    pool,
+                    tier);
             page.add(Metrics.BALANCE_MOVED, row.movedBytes(), pool, tier);
             final long leftBytes = moves.drains().stream()
                     .filter(drain -> drain.pool() == row.pool() && drain.tier() == row.tier())

@@ -56,13 +56,17 @@ public final class Metrics {
             "tier",
             "domain");
     static final Metric BALANCE_STATE = cluster(
-            "stowage_balance_state", "1 for the state that `stowage rebalance status` shows, else 0", "pool", "tier", "state");
-    static final Metric BALANCE_TO_MOVE =
-            cluster("stowage_balance_to_move_bytes", "what balance has yet to move; 0 where the pool is even", "pool", "tier");
+            "stowage_balance_state",
+            "1 for the state that `stowage rebalance status` shows, else 0",
+            "pool",
+            "tier",
+            "state");
+    static final Metric BALANCE_TO_MOVE = cluster(
+            "stowage_balance_to_move_bytes", "what balance has yet to move; 0 where the pool is even", "pool", "tier");
     static final Metric BALANCE_MOVED =
             cluster("stowage_balance_moved_bytes", "what balance has moved since it last started", "pool", "tier");
-    static final Metric DRAIN_LEFT =
-            cluster("stowage_drain_left_bytes", "full size of the segments on chunks that are being removed", "pool", "tier");
+    static final Metric DRAIN_LEFT = cluster(
+            "stowage_drain_left_bytes", "full size of the segments on chunks that are being removed", "pool", "tier");
     static final Metric EM_SILENCE = cluster("stowage_em_silence_seconds", "time since its last command", "em");
     static final Metric EM_REPORTED = cluster("stowage_em_reported_bytes", "full size of what it reported last", "em");
     static final Metric EM_RESERVED = cluster("stowage_em_reserved_bytes", "reserved, and not yet reported", "em");

@@ -1,17 +1,17 @@
 package io.stowage.server.admin;
 
-import java.util.Set;
-import io.stowage.codecs.RebalanceQueryEncoder;
-import io.stowage.codecs.DrainQueryEncoder;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.DrainQueryEncoder;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.RebalanceQueryEncoder;
 import io.stowage.codecs.Role;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -27,8 +27,8 @@ final class StateReader {
     /** To measure or plan the pools the engine looks at every chunk in one turn. The result is told again for so much longer than that took. */
     private static final int REST = 100;
 
-    private static final Set<Integer> OF_POOLS = Set.of(
-            HeadroomQueryEncoder.TEMPLATE_ID, RebalanceQueryEncoder.TEMPLATE_ID, DrainQueryEncoder.TEMPLATE_ID);
+    private static final Set<Integer> OF_POOLS =
+            Set.of(HeadroomQueryEncoder.TEMPLATE_ID, RebalanceQueryEncoder.TEMPLATE_ID, DrainQueryEncoder.TEMPLATE_ID);
 
     private final StateQueries queries;
     private final Map<ByteBuffer, DirectBuffer> poolReplies = new HashMap<>();

@@ -16,7 +16,8 @@ final class BalanceFindings {
                 findings.add(Finding.of(
                                 HealthCode.BALANCE_STUCK,
                                 seen.place(row.pool(), row.tier()) + " stays uneven, with chunks "
-                                        + MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " full: " + MoveWords.why(row),
+                                        + MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " full: "
+                                        + MoveWords.why(row),
                                 Stream.concat(MoveWords.bystanders(seen.moves().movers()).stream(), refused(row, seen))
                                         .toList())
                         .withHint(MoveWords.remedy(row.state()) + "; 'stowage rebalance pause' if it may stay so"));

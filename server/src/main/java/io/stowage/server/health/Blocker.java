@@ -8,7 +8,9 @@ package io.stowage.server.health;
 public record Blocker(int em, Cause cause, String detail) {
     /** The gravest first. Scripts rely on the names. */
     public enum Cause {
-        SILENT("is silent, and nobody else moves its segments", "start it, or give up all its data with 'stowage em remove EM'"),
+        SILENT(
+                "is silent, and nobody else moves its segments",
+                "start it, or give up all its data with 'stowage em remove EM'"),
         UNREPORTED(
                 "has reserved space there, and not reported it yet",
                 "its next report settles that; what 'stowage alloc' took goes with 'stowage em remove EM'"),
@@ -19,13 +21,13 @@ public record Blocker(int em, Cause cause, String detail) {
         COPIES_FAILING(
                 "has copies that keep failing",
                 "its log says why; see whether it reaches the daemons, and whether their disks read and write"),
-        NO_SOURCE("finds no chunk to read some segments from", "bring back the silent chunks; 'stowage health' names them"),
+        NO_SOURCE(
+                "finds no chunk to read some segments from",
+                "bring back the silent chunks; 'stowage health' names them"),
         NO_SPACE(
                 "finds no room or no source for some segments",
                 "add a disk or a node, or end a maintenance ('stowage explain' says which)"),
-        NO_SLOT(
-                "waits for slots",
-                "wait, for rebuilds go first; a higher MOVE_SLOTS_PER_CHUNK moves faster");
+        NO_SLOT("waits for slots", "wait, for rebuilds go first; a higher MOVE_SLOTS_PER_CHUNK moves faster");
 
         private final String meaning;
         private final String remedy;

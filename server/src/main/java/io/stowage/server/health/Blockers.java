@@ -43,7 +43,11 @@ public final class Blockers {
 
     public static Blockers of(final BlockingQueries state) {
         return new Blockers(
-                state.moves().movers(), state.recovery(), state.obstacles(), state.troubles(), Moves.hasSlots(state.config()));
+                state.moves().movers(),
+                state.recovery(),
+                state.obstacles(),
+                state.troubles(),
+                Moves.hasSlots(state.config()));
     }
 
     /** 0: it is heard. */

@@ -1,16 +1,15 @@
 package io.stowage.server.health;
 
-import java.util.Optional;
-import io.stowage.client.blocking.DrainRow;
-import java.util.Comparator;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.HoldingRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.TroubleKind;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,12 @@ final class LeavingFindings {
     private LeavingFindings(final Observation seen) {
         this.seen = seen;
         holdings = seen.holdings();
-        blockers = new Blockers(seen.moves().movers(), seen.recovery(), seen.obstacles(), seen.troubles(), seen.moves().hasSlots());
+        blockers = new Blockers(
+                seen.moves().movers(),
+                seen.recovery(),
+                seen.obstacles(),
+                seen.troubles(),
+                seen.moves().hasSlots());
         isAllCounted = seen.emsThatOweReports().isEmpty()
                 && seen.troubles().stream().noneMatch(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED);
     }
@@ -140,7 +144,10 @@ final class LeavingFindings {
                         HealthCode.REMOVAL_STUCK,
                         summary + (stalledMs == 0 ? "" : ", none moved for " + Figures.duration(stalledMs)) + "; "
                                 + (idle.size() == 1
-                                        ? "extent manager " + Integer.toUnsignedString(idle.getFirst().id()) + ' ' + idle.getFirst().detail()
+                                        ? "extent manager "
+                                                + Integer.toUnsignedString(
+                                                        idle.getFirst().id()) + ' '
+                                                + idle.getFirst().detail()
                                         : Figures.count(idle.size(), "extent manager") + " move nothing"),
                         Stream.concat(concerns(chunks).stream(), idle.stream()).toList())
                 .withHint(hasSegments ? remedy(idle) : reservationHint()));
@@ -153,7 +160,8 @@ final class LeavingFindings {
         }
         final Optional<Blocker> blocker = blockers.find(em.em(), hasSegments);
         final boolean copies = seen.recovery().stream().anyMatch(row -> row.em() == em.em() && row.repositions() > 0);
-        final boolean isBusy = blockers.silentMs(em.em()) == 0 && (copies || blocker.filter(Blocker::passes).isPresent());
+        final boolean isBusy = blockers.silentMs(em.em()) == 0
+                && (copies || blocker.filter(Blocker::passes).isPresent());
         if (isBusy && !isStalled) {
             return "";
         }
@@ -165,7 +173,8 @@ final class LeavingFindings {
         return idle.stream()
                 .flatMap(em -> blockers.find(em.id(), true).stream())
                 .min(Comparator.comparing(Blocker::cause))
-                .map(blocker -> blocker.text() + ": " + blocker.remedy() + "; 'stowage chunk cancel-removal CHUNK' keeps the chunk")
+                .map(blocker -> blocker.text() + ": " + blocker.remedy()
+                        + "; 'stowage chunk cancel-removal CHUNK' keeps the chunk")
                 .orElse(HealthCode.REMOVAL_STUCK.hint());
     }
 

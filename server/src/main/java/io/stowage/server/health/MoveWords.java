@@ -43,9 +43,12 @@ public final class MoveWords {
             case OUTSIDE_WINDOW -> "wait, or 'stowage rebalance window always'";
             case REPORTS_OWED -> "start them; 'stowage health' names them";
             case NO_SLOTS -> GIVE_SLOTS;
-            case NO_MOVERS -> "start the silent extent managers, and build the others with an SDK that takes moves (docs/sdk.md)";
-            case CHUNKS_UNUSABLE -> "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
-            case TOPOLOGY_CHANGING -> "wait; if all new nodes have joined, a shorter TOPOLOGY_STABLE_MS starts it sooner";
+            case NO_MOVERS ->
+                "start the silent extent managers, and build the others with an SDK that takes moves (docs/sdk.md)";
+            case CHUNKS_UNUSABLE ->
+                "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
+            case TOPOLOGY_CHANGING ->
+                "wait; if all new nodes have joined, a shorter TOPOLOGY_STABLE_MS starts it sooner";
             default -> "";
         };
     }
@@ -74,7 +77,9 @@ public final class MoveWords {
                     case NO_SPACE -> "no chunk has the room";
                     case NO_DOMAIN -> "no node is apart from the extent's other segments";
                     case NO_SOURCE -> "no segment can be read";
-                    default -> chunk.refusedResult() + (chunk.refusedReason() == Reason.NONE ? "" : ", " + chunk.refusedReason());
+                    default ->
+                        chunk.refusedResult()
+                                + (chunk.refusedReason() == Reason.NONE ? "" : ", " + chunk.refusedReason());
                 };
         };
     }

@@ -37,14 +37,16 @@ public record Moves(
             return NONE;
         }
         final List<BalanceRow> pools = state.moves().balance().pools();
-        final boolean isQuiet = status.removing() == 0 && pools.stream().allMatch(row -> row.state() == BalanceState.EVEN);
+        final boolean isQuiet =
+                status.removing() == 0 && pools.stream().allMatch(row -> row.state() == BalanceState.EVEN);
         return new Moves(
                 pools,
                 status.removing() == 0 ? List.of() : state.moves().drain(List.of()),
                 isQuiet ? List.of() : state.moves().movers(),
                 pools.stream()
                         .filter(row -> row.state() == BalanceState.BLOCKED)
-                        .collect(Collectors.toMap(row -> row, row -> state.moves().targets(row.pool(), row.tier()))),
+                        .collect(Collectors.toMap(
+                                row -> row, row -> state.moves().targets(row.pool(), row.tier()))),
                 hasSlots(config));
     }
 
@@ -56,6 +58,7 @@ public record Moves(
     static boolean hasSlots(final List<ConfigRow> config) {
         return config.stream()
                 .noneMatch(row -> row.value() == 0
-                        && (row.key() == ConfigKey.MOVE_SLOTS_PER_CHUNK || row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK));
+                        && (row.key() == ConfigKey.MOVE_SLOTS_PER_CHUNK
+                                || row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK));
     }
 }

@@ -1,10 +1,9 @@
 package io.stowage.server.health;
 
-import io.stowage.codecs.Tier;
-import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.ObstacleRow;
@@ -15,6 +14,7 @@ import io.stowage.client.blocking.TroubleRow;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import java.util.List;
 
@@ -69,7 +69,7 @@ public record Observation(
                 && status.isolated() == 0
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
                 && status.removing() == 0
-&& moves.blocked().isEmpty()
+                && moves.blocked().isEmpty()
                 && state.readChunks(row -> isOdd(row, extent) ? row.chunk() : null)
                         .isEmpty();
         final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
@@ -88,7 +88,7 @@ public record Observation(
                 Holdings.of(state, fleet),
                 extent,
                 state.usableRoom(),
-moves,
+                moves,
                 fleet);
     }
 
@@ -113,7 +113,11 @@ moves,
 
     /** As in {@code pool default (CAPACITY tier)}. */
     public String place(final int pool, final Tier tier) {
-        final String name = headroom.stream().filter(row -> row.pool() == pool).map(HeadroomRow::name).findFirst().orElse(Integer.toString(pool));
+        final String name = headroom.stream()
+                .filter(row -> row.pool() == pool)
+                .map(HeadroomRow::name)
+                .findFirst()
+                .orElse(Integer.toString(pool));
         return "pool " + name + " (" + tier + " tier)";
     }
 
@@ -135,8 +139,8 @@ moves,
                         obstacles,
                         holdings,
                         extent,
-usable,
-moves,
+                        usable,
+                        moves,
                         Fleet.of(state));
     }
 }

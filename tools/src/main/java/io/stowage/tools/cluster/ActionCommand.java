@@ -1,14 +1,14 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Reason;
-import java.util.List;
-import java.util.function.ToLongFunction;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Json;
+import java.util.List;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Option;
 
 /** A command that changes something on a server, and says what was done. */
@@ -47,7 +47,8 @@ public abstract class ActionCommand extends ClientCommand {
 
     /** Sends a command for each: the first refusal, or how the last one ended. */
     static <T> Outcome inTurn(final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
-        Outcome outcome = new Outcome(ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());
+        Outcome outcome =
+                new Outcome(ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());
         for (int i = 0; i < all.size() && outcome.isOk(); i++) {
             final T next = all.get(i);
             outcome = operator.command(() -> send.applyAsLong(next));

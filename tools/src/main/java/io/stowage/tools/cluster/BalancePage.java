@@ -1,27 +1,27 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.codecs.Tier;
-import io.stowage.client.blocking.TargetRow;
-import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Reason;
-import org.jspecify.annotations.Nullable;
-import io.stowage.server.health.MoveWords;
-import java.util.Map;
-import io.stowage.server.health.Concern;
-import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.BalanceStatus;
-import io.stowage.codecs.BalanceState;
 import io.stowage.client.blocking.BalanceRow;
-import io.stowage.codecs.BalanceRole;
-import java.util.ArrayList;
+import io.stowage.client.blocking.BalanceStatus;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceRole;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
+import io.stowage.server.health.Concern;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MoveWords;
 import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Text;
 import io.stowage.tools.output.Page;
+import io.stowage.tools.output.Text;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** How far balance and drains are, and what is in their way. */
 final class BalancePage {
@@ -45,14 +45,17 @@ final class BalancePage {
 
     static String window(final BalanceStatus status) {
         final Window window = Window.of(status);
-        return window.text() + (window.isAlways() ? "" : status.inWindow() ? "; open now" : "; closed now")
+        return window.text()
+                + (window.isAlways() ? "" : status.inWindow() ? "; open now" : "; closed now")
                 + (status.paused() ? "; balance is paused" : "");
     }
 
     /** Of a run that has begun: how far it is, and when it ends if it moves. */
     static String progress(final BalanceRow row) {
         return MoveWords.progress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())
-                + (row.state() == BalanceState.RUNNING ? "; time left: " + MoveWords.range(row.soonestMs(), row.latestMs()) : "");
+                + (row.state() == BalanceState.RUNNING
+                        ? "; time left: " + MoveWords.range(row.soonestMs(), row.latestMs())
+                        : "");
     }
 
     /** The first lines on a tier of a pool. */
@@ -136,25 +139,45 @@ final class BalancePage {
                 .toList();
         final List<Map.Entry<Refused, Long>> refused = refused(isEven ? List.of() : targets);
         addState(lines, fleet, row);
-        lines.add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm())
-                + (isEven ? "" : " now, " + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
-                + (row.boundChunks() == 0 ? "" : "; spread holds " + Text.count(row.boundChunks(), "chunk") + " at another fill ('stowage rebalance preview')"));
+        lines.add(
+                "fill",
+                MoveWords.fill(row.emptiestPpm(), row.fullestPpm())
+                        + (isEven
+                                ? ""
+                                : " now, " + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm())
+                                        + " afterwards")
+                        + (row.boundChunks() == 0
+                                ? ""
+                                : "; spread holds " + Text.count(row.boundChunks(), "chunk")
+                                        + " at another fill ('stowage rebalance preview')"));
         if (!isEven) {
-            lines.add("progress", row.runningMs() == 0 && row.state() != BalanceState.RUNNING ? Text.bytes(row.toMoveBytes()) + " to move" : progress(row));
+            lines.add(
+                    "progress",
+                    row.runningMs() == 0 && row.state() != BalanceState.RUNNING
+                            ? Text.bytes(row.toMoveBytes()) + " to move"
+                            : progress(row));
         }
-        lines.add("refused", refused.stream()
-                        .map(each -> Text.count(each.getValue(), "move") + " off " + each.getKey().node() + ": " + each.getKey().text())
-                        .toList())
-                .add("left out", Lines.some(leftOut.stream().map(fleet::chunkName).toList()));
+        lines.add(
+                        "refused",
+                        refused.stream()
+                                .map(each -> Text.count(each.getValue(), "move") + " off "
+                                        + each.getKey().node() + ": "
+                                        + each.getKey().text())
+                                .toList())
+                .add(
+                        "left out",
+                        Lines.some(leftOut.stream().map(fleet::chunkName).toList()));
         final Map<String, @Nullable Object> json = json(fleet, row);
         json.put("leftOut", leftOut);
-        json.put("refused", refused.stream()
-                .map(each -> Json.object(
-                        "node", each.getKey().node(),
-                        "result", each.getKey().result(),
-                        "reason", each.getKey().reason(),
-                        "moves", each.getValue()))
-                .toList());
+        json.put(
+                "refused",
+                refused.stream()
+                        .map(each -> Json.object(
+                                "node", each.getKey().node(),
+                                "result", each.getKey().result(),
+                                "reason", each.getKey().reason(),
+                                "moves", each.getValue()))
+                        .toList());
         return json;
     }
 
@@ -164,7 +187,11 @@ final class BalancePage {
         for (final TargetRow chunk : targets) {
             if (chunk.refusals() > 0) {
                 moves.merge(
-                        new Refused(fleet.nodeName(fleet.nodeOf(chunk.chunk())), chunk.refusedResult(), chunk.refusedReason(), MoveWords.refusal(chunk)),
+                        new Refused(
+                                fleet.nodeName(fleet.nodeOf(chunk.chunk())),
+                                chunk.refusedResult(),
+                                chunk.refusedReason(),
+                                MoveWords.refusal(chunk)),
                         (long) chunk.refusals(),
                         Long::sum);
             }
@@ -186,7 +213,8 @@ final class BalancePage {
                 ? List.of(migrate)
                 : List.of(
                         migrate,
-                        "sink " + status.drain() + ", elevate " + (status.elevate() ? "on" : "off") + ": the PERFORMANCE tier is "
-                                + Text.percent(status.performanceLoadPpm(), WHOLE_PPM) + " full");
+                        "sink " + status.drain() + ", elevate " + (status.elevate() ? "on" : "off")
+                                + ": the PERFORMANCE tier is " + Text.percent(status.performanceLoadPpm(), WHOLE_PPM)
+                                + " full");
     }
 }

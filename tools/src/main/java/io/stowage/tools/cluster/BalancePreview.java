@@ -1,26 +1,26 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.blocking.TargetRow;
-import java.util.stream.Stream;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import io.stowage.server.health.MoveWords;
-import java.util.Map;
-import io.stowage.client.blocking.LossRow;
-import io.stowage.client.blocking.HeadroomRow;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.codecs.BalanceState;
 import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceState;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.output.Look;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Text;
+import io.stowage.server.health.MoveWords;
 import io.stowage.tools.output.Column;
-import io.stowage.tools.output.Table;
+import io.stowage.tools.output.Json;
+import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Page;
+import io.stowage.tools.output.Table;
+import io.stowage.tools.output.Text;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What balance would do to one tier of a pool. */
 final class BalancePreview {
@@ -38,7 +38,11 @@ final class BalancePreview {
     private final @Nullable HeadroomRow afterwards;
 
     private BalancePreview(
-            final BlockingQueries state, final Fleet fleet, final BalanceRow row, final List<HeadroomRow> headroom, final List<LossRow> losses) {
+            final BlockingQueries state,
+            final Fleet fleet,
+            final BalanceRow row,
+            final List<HeadroomRow> headroom,
+            final List<LossRow> losses) {
         this.fleet = fleet;
         this.row = row;
         targets = state.moves().targets(row.pool(), row.tier()).stream()
@@ -56,7 +60,10 @@ final class BalancePreview {
         afterwards = row.state() == BalanceState.EVEN
                 ? now
                 : new PoolWithout(fleet, state.config(), row.pool(), Set.of())
-                        .headroom(row.tier(), widest, targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
+                        .headroom(
+                                row.tier(),
+                                widest,
+                                targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
     }
 
     static Page of(final BlockingQueries state, final boolean listsAll) {
@@ -77,24 +84,43 @@ final class BalancePreview {
         final boolean isEven = row.state() == BalanceState.EVEN;
         BalancePage.addState(lines, fleet, row);
         if (isEven) {
-            lines.add("to move", "nothing" + (row.toMoveBytes() == 0 ? "" : "; " + Text.bytes(row.toMoveBytes())
-                            + " stand beyond the targets, too little to start (BALANCE_START_PPM)"))
+            lines.add(
+                            "to move",
+                            "nothing"
+                                    + (row.toMoveBytes() == 0
+                                            ? ""
+                                            : "; " + Text.bytes(row.toMoveBytes())
+                                                    + " stand beyond the targets, too little to start (BALANCE_START_PPM)"))
                     .add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm()));
         } else {
-            lines.add("to move", Text.bytes(row.toMoveBytes()) + ": what chunks hold beyond their targets, and so the least that evens them out"
-                            + (row.underWayBytes() == 0 ? "" : "; " + Text.bytes(row.underWayBytes()) + " more are under way"))
-                    .add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " now, "
-                            + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
-                    .add("time", row.state() == BalanceState.NO_SLOTS
-                            ? "without end"
-                            : MoveWords.range(row.soonestMs(), row.latestMs()) + (row.latestMs() == 0 ? "" : " of running, at the current slots")
-                                    + "; the busiest chunk copies " + Text.bytes(row.busiestBytes()));
+            lines.add(
+                            "to move",
+                            Text.bytes(row.toMoveBytes())
+                                    + ": what chunks hold beyond their targets, and so the least that evens them out"
+                                    + (row.underWayBytes() == 0
+                                            ? ""
+                                            : "; " + Text.bytes(row.underWayBytes()) + " more are under way"))
+                    .add(
+                            "fill",
+                            MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " now, "
+                                    + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
+                    .add(
+                            "time",
+                            row.state() == BalanceState.NO_SLOTS
+                                    ? "without end"
+                                    : MoveWords.range(row.soonestMs(), row.latestMs())
+                                            + (row.latestMs() == 0 ? "" : " of running, at the current slots")
+                                            + "; the busiest chunk copies " + Text.bytes(row.busiestBytes()));
         }
         lines.add("spread", bound.stream().map(BoundDomain::text).toList());
         if (now != null && afterwards != null && now.allocatedBytes() > 0) {
             final String before = HeadroomWords.losable(now, false);
             final String after = HeadroomWords.losable(afterwards, false);
-            lines.add("loss", before.equals(after) ? List.of((isEven ? "" : "now and afterwards ") + after) : List.of("now " + before, "afterwards " + after));
+            lines.add(
+                    "loss",
+                    before.equals(after)
+                            ? List.of((isEven ? "" : "now and afterwards ") + after)
+                            : List.of("now " + before, "afterwards " + after));
         }
         if (listsAll || !isEven) {
             addTable(lines, look, listsAll || targets.size() <= 2 * LISTED);
@@ -104,19 +130,21 @@ final class BalancePreview {
     private void addTable(final Lines lines, final Look look, final boolean listsAll) {
         final List<TargetRow> listed = listsAll
                 ? targets
-                : Stream.concat(targets.stream().limit(LISTED), targets.stream().skip(targets.size() - LISTED)).toList();
-        lines.gap().verbatim(Table.of(
-                listed,
-                List.of(
-                        Column.figure("CHUNK", TargetRow::chunk),
-                        Column.<TargetRow>word("ADDRESS", chunk -> fleet.chunkName(chunk.chunk())),
-                        Column.size("HOLDS", TargetRow::loadBytes).minor(2),
-                        Column.share("FULL", TargetRow::loadBytes, TargetRow::capacityBytes),
-                        Column.share("TARGET", TargetRow::targetBytes, TargetRow::capacityBytes),
-                        Column.<TargetRow>figure("GIVES", chunk -> some(gives(chunk))),
-                        Column.<TargetRow>figure("GAINS", chunk -> some(gains(chunk))),
-                        Column.word("ROLE", TargetRow::role).minor(1)),
-                look));
+                : Stream.concat(targets.stream().limit(LISTED), targets.stream().skip(targets.size() - LISTED))
+                        .toList();
+        lines.gap()
+                .verbatim(Table.of(
+                        listed,
+                        List.of(
+                                Column.figure("CHUNK", TargetRow::chunk),
+                                Column.<TargetRow>word("ADDRESS", chunk -> fleet.chunkName(chunk.chunk())),
+                                Column.size("HOLDS", TargetRow::loadBytes).minor(2),
+                                Column.share("FULL", TargetRow::loadBytes, TargetRow::capacityBytes),
+                                Column.share("TARGET", TargetRow::targetBytes, TargetRow::capacityBytes),
+                                Column.<TargetRow>figure("GIVES", chunk -> some(gives(chunk))),
+                                Column.<TargetRow>figure("GAINS", chunk -> some(gains(chunk))),
+                                Column.word("ROLE", TargetRow::role).minor(1)),
+                        look));
         if (!listsAll) {
             lines.verbatim(Text.count(targets.size() - listed.size(), "chunk") + " between these; --all lists them");
         }
@@ -125,27 +153,42 @@ final class BalancePreview {
     private Map<String, @Nullable Object> json() {
         final Map<String, @Nullable Object> json = BalancePage.json(fleet, row);
         json.put("busiestBytes", row.busiestBytes());
-        json.put("bound", bound.stream().map(each -> Json.object("domain", each.domain(), "targetPpm", each.targetPpm(), "poolPpm", each.poolPpm())).toList());
+        json.put(
+                "bound",
+                bound.stream()
+                        .map(each -> Json.object(
+                                "domain", each.domain(), "targetPpm", each.targetPpm(), "poolPpm", each.poolPpm()))
+                        .toList());
         json.put("losable", losable(now));
         json.put("losableAfter", losable(afterwards));
-        json.put("chunks", targets.stream()
-                .map(chunk -> Json.object(
-                        "chunk", chunk.chunk(),
-                        "node", fleet.nodeOf(chunk.chunk()),
-                        "role", chunk.role(),
-                        "capacityBytes", chunk.capacityBytes(),
-                        "loadBytes", chunk.loadBytes(),
-                        "targetBytes", chunk.targetBytes(),
-                        "outBytes", gives(chunk),
-                        "inBytes", gains(chunk)))
-                .toList());
+        json.put(
+                "chunks",
+                targets.stream()
+                        .map(chunk -> Json.object(
+                                "chunk", chunk.chunk(),
+                                "node", fleet.nodeOf(chunk.chunk()),
+                                "role", chunk.role(),
+                                "capacityBytes", chunk.capacityBytes(),
+                                "loadBytes", chunk.loadBytes(),
+                                "targetBytes", chunk.targetBytes(),
+                                "outBytes", gives(chunk),
+                                "inBytes", gains(chunk)))
+                        .toList());
         return json;
     }
 
     private static @Nullable Map<String, @Nullable Object> losable(final @Nullable HeadroomRow room) {
         return room == null
                 ? null
-                : Json.object("chunks", room.losableChunks(), "nodes", room.losableNodes(), "racks", room.losableRacks(), "zones", room.losableZones());
+                : Json.object(
+                        "chunks",
+                        room.losableChunks(),
+                        "nodes",
+                        room.losableNodes(),
+                        "racks",
+                        room.losableRacks(),
+                        "zones",
+                        room.losableZones());
     }
 
     private static long gives(final TargetRow chunk) {

@@ -1,17 +1,17 @@
 package io.stowage.tools.cluster;
 
-import java.util.TreeMap;
-import io.stowage.client.blocking.TargetRow;
-import java.util.Objects;
 import io.stowage.client.blocking.NodeRow;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceRole;
-import java.util.ArrayList;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Text;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A zone, rack or node that spread holds at another fill than its pool's.
@@ -38,24 +38,30 @@ record BoundDomain(String domain, long targetPpm, long poolPpm) {
     }
 
     String text() {
-        return domain + " ends at " + Text.percent(targetPpm, WHOLE_PPM) + ", not " + Text.percent(poolPpm, WHOLE_PPM) + ": "
+        return domain + " ends at " + Text.percent(targetPpm, WHOLE_PPM) + ", not " + Text.percent(poolPpm, WHOLE_PPM)
+                + ": "
                 + (targetPpm < poolPpm
                         ? "it is too large, and more would put too many segments of an extent there"
                         : "it is small, and must hold its share of every extent");
     }
 
     private static List<BoundDomain> find(
-            final Fleet fleet, final List<TargetRow> chunks, final List<Function<NodeRow, String>> levels, final long poolPpm) {
+            final Fleet fleet,
+            final List<TargetRow> chunks,
+            final List<Function<NodeRow, String>> levels,
+            final long poolPpm) {
         final Map<String, List<TargetRow>> domains = chunks.stream()
                 .collect(Collectors.groupingBy(
-                        chunk -> levels.getFirst().apply(Objects.requireNonNull(fleet.node(fleet.nodeOf(chunk.chunk())))),
+                        chunk -> levels.getFirst()
+                                .apply(Objects.requireNonNull(fleet.node(fleet.nodeOf(chunk.chunk())))),
                         TreeMap::new,
                         Collectors.toList()));
         final List<BoundDomain> found = new ArrayList<>();
         domains.forEach((name, own) -> {
             final long ppm = ppm(own);
             final boolean isWhole = own.stream()
-                    .allMatch(chunk -> chunk.role() == BalanceRole.BOUND && Math.abs(ppm(List.of(chunk)) - ppm) <= ALIKE_PPM);
+                    .allMatch(chunk ->
+                            chunk.role() == BalanceRole.BOUND && Math.abs(ppm(List.of(chunk)) - ppm) <= ALIKE_PPM);
             if (isWhole && Math.abs(ppm - poolPpm) > ALIKE_PPM) {
                 found.add(new BoundDomain(name, ppm, poolPpm));
             } else if (levels.size() > 1) {
@@ -66,7 +72,9 @@ record BoundDomain(String domain, long targetPpm, long poolPpm) {
     }
 
     private static long ppm(final List<TargetRow> chunks) {
-        return Math.round((double) WHOLE_PPM * chunks.stream().mapToLong(TargetRow::targetBytes).sum()
-                / Math.max(1, chunks.stream().mapToLong(TargetRow::capacityBytes).sum()));
+        return Math.round((double) WHOLE_PPM
+                * chunks.stream().mapToLong(TargetRow::targetBytes).sum()
+                / Math.max(
+                        1, chunks.stream().mapToLong(TargetRow::capacityBytes).sum()));
     }
 }

@@ -69,7 +69,10 @@ final class ChunkActions {
             // Read anew: the wait may have been long.
             final String done =
                     subject + " is forgotten: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
-            return tell(drain.outcome(), drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"), drain.json("chunk", chunk));
+            return tell(
+                    drain.outcome(),
+                    drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"),
+                    drain.json("chunk", chunk));
         }
 
         /** For questions. */
@@ -206,7 +209,10 @@ final class ChunkActions {
                 description = "With --wait: start though the other chunks cannot take all that leaves.")
         private boolean force;
 
-        @Option(names = "--dry-run", description = "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+        @Option(
+                names = "--dry-run",
+                description =
+                        "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
         private boolean dryRun;
 
         @Override
@@ -216,7 +222,8 @@ final class ChunkActions {
             }
             // Scripts rely on this to start whatever speaks against it.
             final Fleet fleet = Fleet.of(operator);
-            final Drain drain = new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
+            final Drain drain =
+                    new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
             drain.warn();
             confirmation.require("Remove " + label() + '?' + drain.brief());
             return tell(

@@ -1,9 +1,5 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.codecs.TroubleKind;
-import java.util.stream.Stream;
-import io.stowage.server.health.MoveWords;
-import io.stowage.tools.ExitCode;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Outcome;
@@ -11,12 +7,14 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MoveWords;
+import io.stowage.tools.ExitCode;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Progress;
 import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Empties a set of chunks: asks for the {@link DrainContract}, marks all as leaving, and waits for the extent managers. How far it is stands in the cluster's state
@@ -47,7 +46,12 @@ final class Drain {
     private List<?> blockers = List.of();
 
     /** @param forgets each chunk once it is empty; else all stay registered, and leaving. */
-    Drain(final BlockingOperator operator, final Terminal terminal, final Fleet fleet, final List<ChunkRow> chunks, final boolean forgets) {
+    Drain(
+            final BlockingOperator operator,
+            final Terminal terminal,
+            final Fleet fleet,
+            final List<ChunkRow> chunks,
+            final boolean forgets) {
         this.operator = operator;
         this.terminal = terminal;
         this.fleet = fleet;
@@ -78,17 +82,26 @@ final class Drain {
         lines.add("silent", silent.isEmpty() ? "" : names(silent) + " would be declared lost");
         final Holdouts holdouts = new Holdouts(
                 operator,
-                chunks.stream().filter(chunk -> chunk.adminState() == AdminState.REMOVING).map(ChunkRow::chunk).toList());
+                chunks.stream()
+                        .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
+                        .map(ChunkRow::chunk)
+                        .toList());
         holdouts.addTo(lines);
         command.tell(
                 outcome(),
                 lines.text(),
-                "chunks", List.copyOf(left),
-                "feasible", contract.lack().isEmpty(),
-                "lack", contract.lack().orElse(""),
-                "pools", contract.json(),
-                "waitingFor", holdouts.json(),
-                "blockers", holdouts.blockersJson());
+                "chunks",
+                List.copyOf(left),
+                "feasible",
+                contract.lack().isEmpty(),
+                "lack",
+                contract.lack().orElse(""),
+                "pools",
+                contract.json(),
+                "waitingFor",
+                holdouts.json(),
+                "blockers",
+                holdouts.blockersJson());
         return contract.lack().isEmpty() ? ExitCode.OK : ExitCode.NO;
     }
 
@@ -104,7 +117,8 @@ final class Drain {
                 .toList();
         final List<ChunkRow> silent = silent();
         if (!inUse.isEmpty() && !options.isForced() && contract.lack().isPresent()) {
-            throw new ToolException("nothing was done: " + contract.lack().orElseThrow() + ". With --force it starts now, and waits for that");
+            throw new ToolException("nothing was done: " + contract.lack().orElseThrow()
+                    + ". With --force it starts now, and waits for that");
         }
         if (shows) {
             final Lines lines = new Lines();
@@ -117,7 +131,8 @@ final class Drain {
         }
         // To look at a drain again changes nothing.
         if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
-            confirmation.require(question + (shows ? "" : contract.brief())
+            confirmation.require(question
+                    + (shows ? "" : contract.brief())
                     + (silent.isEmpty() ? "" : " Silent, and declared lost by this: " + names(silent) + '.'));
         }
         // Declared lost first: else a move from it would begin that cannot end.
@@ -139,15 +154,33 @@ final class Drain {
 
     /** For people, where it is not done. */
     String unfinished(final String head) {
-        return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress()) + "; run the same command again to go on";
+        return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress())
+                + "; run the same command again to go on";
     }
 
     /** Names and values for programs. */
     Object[] json(final String subject, final Object id) {
         return new Object[] {
-            subject, id, "done", isDone(), "chunksLeft", List.copyOf(left), "waitingFor", holders, "blockers", blockers,
-            "startBytes", startBytes, "leftBytes", contract.leftBytes(), "soonestMs", contract.soonestMs(), "latestMs", contract.latestMs(),
-            "pools", contract.json()
+            subject,
+            id,
+            "done",
+            isDone(),
+            "chunksLeft",
+            List.copyOf(left),
+            "waitingFor",
+            holders,
+            "blockers",
+            blockers,
+            "startBytes",
+            startBytes,
+            "leftBytes",
+            contract.leftBytes(),
+            "soonestMs",
+            contract.soonestMs(),
+            "latestMs",
+            contract.latestMs(),
+            "pools",
+            contract.json()
         };
     }
 
@@ -164,11 +197,14 @@ final class Drain {
     }
 
     private List<ChunkRow> silent() {
-        return chunks.stream().filter(chunk -> chunk.health() == Health.DISCONNECTED).toList();
+        return chunks.stream()
+                .filter(chunk -> chunk.health() == Health.DISCONNECTED)
+                .toList();
     }
 
     private String progress() {
-        return MoveWords.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: " + contract.time();
+        return MoveWords.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: "
+                + contract.time();
     }
 
     private void await(final boolean waits) {
@@ -191,7 +227,8 @@ final class Drain {
                     said = waitsFor;
                     final String line = contract.leftBytes() == 0 ? waitsFor : progress() + "; " + waitsFor;
                     // A line that wraps cannot be replaced.
-                    progress.say(line.substring(0, Math.min(line.length(), terminal.look().width() - 1)));
+                    progress.say(line.substring(
+                            0, Math.min(line.length(), terminal.look().width() - 1)));
                 }
                 pause(pauseNs);
                 pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
@@ -233,7 +270,9 @@ final class Drain {
 
     /** Somebody else may have forgotten a chunk meanwhile, or taken it back. */
     private void requireLeaving() {
-        final List<ChunkRow> known = operator.chunks().stream().filter(chunk -> left.contains(chunk.chunk())).toList();
+        final List<ChunkRow> known = operator.chunks().stream()
+                .filter(chunk -> left.contains(chunk.chunk()))
+                .toList();
         left.retainAll(known.stream().map(ChunkRow::chunk).collect(Collectors.toSet()));
         for (final ChunkRow chunk : known) {
             if (chunk.adminState() == AdminState.IN_USE) {
@@ -243,7 +282,8 @@ final class Drain {
     }
 
     private static ToolException cancelled(final int chunk) {
-        return new ToolException("somebody has cancelled the removal of chunk " + chunk + "; run this again if it is to go after all");
+        return new ToolException(
+                "somebody has cancelled the removal of chunk " + chunk + "; run this again if it is to go after all");
     }
 
     /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */

@@ -1,17 +1,17 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.tools.output.Confirmation;
-import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.BlockingOperator;
-import java.util.ArrayList;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.server.health.Fleet;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
+import io.stowage.tools.output.Confirmation;
+import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** Emptying a set of chunks, which stay registered. */
 final class DrainCommands {
@@ -40,7 +40,11 @@ final class DrainCommands {
 
         /** @param next the command that forgets them. */
         final int drain(
-                final BlockingOperator operator, final Fleet fleet, final List<ChunkRow> chunks, final String subject, final String next) {
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final List<ChunkRow> chunks,
+                final String subject,
+                final String next) {
             if (cancels) {
                 return cancel(operator, chunks, subject);
             }
@@ -53,7 +57,8 @@ final class DrainCommands {
             return tell(
                     drain.outcome(),
                     drain.isDone()
-                            ? "nothing is left on " + subject + ", and nothing new goes there; " + next + " forgets, --cancel takes back into use"
+                            ? "nothing is left on " + subject + ", and nothing new goes there; " + next
+                                    + " forgets, --cancel takes back into use"
                             : drain.unfinished("the drain of " + subject + " is not done"),
                     drain.json("chunks", ids(chunks)));
         }
@@ -64,7 +69,9 @@ final class DrainCommands {
                     .toList();
             return tell(
                     inTurn(operator, leaving, chunk -> operator.client().cancelRemoval(chunk.chunk())),
-                    leaving.isEmpty() ? "nothing of " + subject + " is being drained" : "in use again: " + Drain.names(leaving),
+                    leaving.isEmpty()
+                            ? "nothing of " + subject + " is being drained"
+                            : "in use again: " + Drain.names(leaving),
                     "chunks",
                     ids(leaving));
         }
@@ -75,7 +82,9 @@ final class DrainCommands {
     }
 
     /** Of nodes and racks. */
-    @Command(name = "drain", description = {"Empty nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
+    @Command(
+            name = "drain",
+            description = {"Empty nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
     static final class OfNodes extends OfSet {
         @Mixin
         private NodeChoice nodes = new NodeChoice();
@@ -94,7 +103,9 @@ final class DrainCommands {
     }
 
     /** Of single chunks. */
-    @Command(name = "drain", description = {"Empty chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
+    @Command(
+            name = "drain",
+            description = {"Empty chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
     static final class OfChunks extends OfSet {
         @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
         private List<Named> named = new ArrayList<>();

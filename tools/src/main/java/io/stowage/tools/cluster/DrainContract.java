@@ -1,20 +1,20 @@
 package io.stowage.tools.cluster;
 
-import java.util.Set;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import io.stowage.server.health.MoveWords;
-import java.util.Map;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.codecs.ConfigKey;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.server.health.Moves;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.Moves;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What the server says about emptying a set of chunks: whether it can be done, how far it is, and what is left afterwards. */
 final class DrainContract {
@@ -58,7 +58,9 @@ final class DrainContract {
 
     /** Pools are emptied side by side, so the slowest tells the end. */
     long soonestMs() {
-        return latestMs() == 0 ? 0 : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
+        return latestMs() == 0
+                ? 0
+                : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
     }
 
     /** 0: not known. */
@@ -92,8 +94,17 @@ final class DrainContract {
     }
 
     void addTo(final Lines lines) {
-        lines.gap().add("drain", Text.count(chunks.size(), "chunk")
-                + (chunks.isEmpty() ? "" : " on " + Lines.some(chunks.stream().map(chunk -> fleet.nodeName(fleet.nodeOf(chunk))).distinct().toList())));
+        lines.gap()
+                .add(
+                        "drain",
+                        Text.count(chunks.size(), "chunk")
+                                + (chunks.isEmpty()
+                                        ? ""
+                                        : " on "
+                                                + Lines.some(chunks.stream()
+                                                        .map(chunk -> fleet.nodeName(fleet.nodeOf(chunk)))
+                                                        .distinct()
+                                                        .toList())));
         if (rows.isEmpty()) {
             lines.add("feasible", lack.map(text -> "no: " + text).orElse("yes"));
         }
@@ -103,17 +114,26 @@ final class DrainContract {
     private void addTo(final Lines lines, final DrainRow row) {
         lines.add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
                 .add("feasible", row.feasible() ? "yes" : "no: " + lack(row))
-                .add("to move", row.leftBytes() == 0
-                        ? "nothing"
-                        : Text.bytes(row.leftBytes()) + " in " + Text.count(row.segments(), "segment")
-                                + (row.storedBytes() < row.leftBytes() ? ", which store " + Text.bytes(row.storedBytes()) : ""));
+                .add(
+                        "to move",
+                        row.leftBytes() == 0
+                                ? "nothing"
+                                : Text.bytes(row.leftBytes()) + " in " + Text.count(row.segments(), "segment")
+                                        + (row.storedBytes() < row.leftBytes()
+                                                ? ", which store " + Text.bytes(row.storedBytes())
+                                                : ""));
         if (row.runningMs() > 0 && row.startBytes() > 0) {
-            lines.add("progress", MoveWords.progress(row.startBytes() - row.leftBytes(), row.leftBytes())
-                    + (row.leftBytes() == 0 ? "" : " in " + Text.duration(row.runningMs())));
+            lines.add(
+                    "progress",
+                    MoveWords.progress(row.startBytes() - row.leftBytes(), row.leftBytes())
+                            + (row.leftBytes() == 0 ? "" : " in " + Text.duration(row.runningMs())));
         }
         if (row.feasible()) {
             lines.add("time", row.leftBytes() == 0 ? "" : MoveWords.range(row.soonestMs(), row.latestMs()))
-                    .add("then", "the fullest chunk is " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " full; " + losable(row))
+                    .add(
+                            "then",
+                            "the fullest chunk is " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " full; "
+                                    + losable(row))
                     .add("spread", row.lessSpread() ? lessSpread(row) : "");
         }
     }
@@ -139,23 +159,34 @@ final class DrainContract {
                         "lessSpread", row.lessSpread(),
                         "fullestAfterPpm", row.fullestAfterPpm(),
                         "roomAfterBytes", row.roomAfterBytes(),
-                        "losableAfter", Json.object(
-                                "chunks", row.losableChunks(), "nodes", row.losableNodes(), "racks", row.losableRacks(), "zones", row.losableZones())))
+                        "losableAfter",
+                                Json.object(
+                                        "chunks",
+                                        row.losableChunks(),
+                                        "nodes",
+                                        row.losableNodes(),
+                                        "racks",
+                                        row.losableRacks(),
+                                        "zones",
+                                        row.losableZones())))
                 .toList();
     }
 
     /** What a drain that is not feasible lacks, and what helps. */
     private String lack(final DrainRow row) {
-final String where = where(row);
+        final String where = where(row);
         if (row.places() < Math.max(1, row.widest())) {
             return where + (row.widest() == 0 ? "" : " has extents of " + Text.count(row.widest(), "segment") + ", and")
-                    + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk") + "; first add a disk"
-                    + (isByNode ? " on a node that is not one of these" : "") + ", bring back what is silent, or end a maintenance";
+                    + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk")
+                    + "; first add a disk"
+                    + (isByNode ? " on a node that is not one of these" : "")
+                    + ", bring back what is silent, or end a maintenance";
         }
         return "the chunks that stay in " + where + " lack room for " + Text.bytes(row.missingBytes())
                 + "; first add disks, or delete data"
                 + (isByNode && row.places() == row.widest()
-                        ? ". Each of its " + row.places() + " nodes must hold a segment of every extent, so add them to the smallest, or on a further node"
+                        ? ". Each of its " + row.places()
+                                + " nodes must hold a segment of every extent, so add them to the smallest, or on a further node"
                         : "");
     }
 
@@ -164,12 +195,15 @@ final String where = where(row);
     }
 
     private static String lessSpread(final DrainRow row) {
-        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: over " + Text.count(row.racks(), "rack")
-                + " in " + Text.count(row.zones(), "zone");
+        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: over "
+                + Text.count(row.racks(), "rack") + " in " + Text.count(row.zones(), "zone");
     }
 
     private static String losable(final DrainRow row) {
-        final String ways = HeadroomWords.ways(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
-        return ways.isEmpty() ? "not all of a lost chunk could be rebuilt" : "you can lose " + ways + ", and all can be rebuilt";
+        final String ways =
+                HeadroomWords.ways(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
+        return ways.isEmpty()
+                ? "not all of a lost chunk could be rebuilt"
+                : "you can lose " + ways + ", and all can be rebuilt";
     }
 }

@@ -12,7 +12,8 @@ final class DrainOptions {
 
     @Option(
             names = "--dry-run",
-            description = "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+            description =
+                    "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
     private boolean dryRun;
 
     /** For a command that has options of its own. */

@@ -1,24 +1,21 @@
 package io.stowage.tools.cluster;
 
-import java.util.stream.Stream;
-import io.stowage.client.blocking.SpaceRow;
-import java.util.Set;
-import java.util.Comparator;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.server.health.Blockers;
-import io.stowage.server.health.Blocker;
-import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.HolderRow;
-import io.stowage.client.blocking.ObstacleRow;
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.server.health.Blocker;
+import io.stowage.server.health.Blockers;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The extent managers that leaving chunks wait for, and what keeps them. */
@@ -31,11 +28,12 @@ final class Holdouts {
 
     Holdouts(final BlockingQueries state, final Collection<Integer> chunks) {
         final Set<Integer> set = Set.copyOf(chunks);
-        holding = (set.isEmpty() ? List.<SpaceRow>of() : state.space()).stream()
-                .filter(row -> set.contains(row.chunk()) && holdsAnything(row))
-                .map(SpaceRow::chunk)
-                .distinct()
-                .toList();
+        holding = (set.isEmpty() ? List.<SpaceRow>of() : state.space())
+                .stream()
+                        .filter(row -> set.contains(row.chunk()) && holdsAnything(row))
+                        .map(SpaceRow::chunk)
+                        .distinct()
+                        .toList();
         for (final int chunk : holding) {
             state.holders(chunk).forEach(row -> holders.merge(row.em(), row, Holdouts::sum));
         }
@@ -65,17 +63,33 @@ final class Holdouts {
 
     /** What no waiting mends; a line stays the same while its cause lasts. */
     List<String> remedies() {
-        return blockers().filter(blocker -> !blocker.passes()).map(Holdouts::remedy).toList();
+        return blockers()
+                .filter(blocker -> !blocker.passes())
+                .map(Holdouts::remedy)
+                .toList();
     }
 
     void addTo(final Lines lines) {
         lines.add("waits for", isEmpty() ? "" : text())
-                .add("helps", blockers().sorted(Comparator.comparing(Blocker::cause)).map(Holdouts::remedy).toList());
+                .add(
+                        "helps",
+                        blockers()
+                                .sorted(Comparator.comparing(Blocker::cause))
+                                .map(Holdouts::remedy)
+                                .toList());
     }
 
     List<Map<String, @Nullable Object>> blockersJson() {
         return blockers()
-                .map(blocker -> Json.object("em", blocker.em(), "cause", blocker.cause(), "detail", blocker.detail(), "hint", blocker.remedy()))
+                .map(blocker -> Json.object(
+                        "em",
+                        blocker.em(),
+                        "cause",
+                        blocker.cause(),
+                        "detail",
+                        blocker.detail(),
+                        "hint",
+                        blocker.remedy()))
                 .toList();
     }
 
@@ -112,6 +126,9 @@ final class Holdouts {
 
     private static HolderRow sum(final HolderRow one, final HolderRow other) {
         return new HolderRow(
-                one.em(), one.segments() + other.segments(), one.reservedBytes() + other.reservedBytes(), Math.min(one.narrowest(), other.narrowest()));
+                one.em(),
+                one.segments() + other.segments(),
+                one.reservedBytes() + other.reservedBytes(),
+                Math.min(one.narrowest(), other.narrowest()));
     }
 }

@@ -1,14 +1,13 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.blocking.NodeRow;
-import io.stowage.tools.ExitCode;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.NodeRow;
 import io.stowage.server.health.Fleet;
+import io.stowage.tools.ExitCode;
 import io.stowage.tools.output.Json;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
-import java.util.List;
 
 /** Asks before nodes are switched off. */
 @Command(
@@ -34,13 +33,18 @@ final class MayStop extends ClientCommand {
         Steering.require(operator, "the check before a stop");
         final Fleet fleet = Fleet.of(operator);
         final StopCheck check = new StopCheck(operator, fleet, nodes.chunks(fleet));
-        terminal().line(json
-                ? Json.line(Json.object(
-                        "answer", check.answer(),
-                        "nodes", nodes.nodes(fleet).stream().map(NodeRow::node).toList(),
-                        "reasons", check.reasons(),
-                        "ask", check.toAsk()))
-                : text(check, nodes.names(fleet)));
+        terminal()
+                .line(
+                        json
+                                ? Json.line(Json.object(
+                                        "answer", check.answer(),
+                                        "nodes",
+                                                nodes.nodes(fleet).stream()
+                                                        .map(NodeRow::node)
+                                                        .toList(),
+                                        "reasons", check.reasons(),
+                                        "ask", check.toAsk()))
+                                : text(check, nodes.names(fleet)));
         return switch (check.answer()) {
             case YES -> ExitCode.OK;
             case NO -> ExitCode.NO;
@@ -52,14 +56,23 @@ final class MayStop extends ClientCommand {
         final Lines lines = new Lines();
         final String drain = "empty them first with 'stowage node drain'";
         switch (check.answer()) {
-            case YES -> lines.add("yes", "all data stays readable without " + names).add("because", check.reasons());
-            case NO -> lines.add("no", "data cannot be read without " + names).add("because", check.reasons()).add("helps", drain);
+            case YES ->
+                lines.add("yes", "all data stays readable without " + names).add("because", check.reasons());
+            case NO ->
+                lines.add("no", "data cannot be read without " + names)
+                        .add("because", check.reasons())
+                        .add("helps", drain);
             case NOT_KNOWN ->
                 lines.add("not known", "whether all data stays readable without " + names)
                         .add("because", check.reasons())
-                        .add("ask", check.toAsk().isEmpty()
-                                ? ""
-                                : "extent manager " + Lines.some(check.toAsk().stream().map(Integer::toUnsignedString).toList()))
+                        .add(
+                                "ask",
+                                check.toAsk().isEmpty()
+                                        ? ""
+                                        : "extent manager "
+                                                + Lines.some(check.toAsk().stream()
+                                                        .map(Integer::toUnsignedString)
+                                                        .toList()))
                         .add("helps", "stop one node at a time while 'stowage health' finds nothing, or " + drain);
         }
         return lines.text();

@@ -1,19 +1,19 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.tools.ToolException;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.stowage.client.blocking.NodeRow;
-import java.util.Comparator;
-import java.util.stream.Collectors;
 import io.stowage.client.blocking.ChunkRow;
-import java.util.ArrayList;
+import io.stowage.client.blocking.NodeRow;
 import io.stowage.server.health.Fleet;
+import io.stowage.tools.ToolException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import java.util.List;
 
 /** A set of nodes, by their names and racks. A mixin. */
 final class NodeChoice {
@@ -58,11 +58,13 @@ final class NodeChoice {
 
     /** As in {@code n1, n2}. */
     String names(final Fleet fleet) {
-        return Lines.some(nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());
+        return Lines.some(
+                nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());
     }
 
     private static NodeRow node(final Fleet fleet, final Named named) {
-        final NodeRow node = named.id().isPresent() ? fleet.node(named.id().orElseThrow()) : FleetSearch.node(fleet, named.text());
+        final NodeRow node =
+                named.id().isPresent() ? fleet.node(named.id().orElseThrow()) : FleetSearch.node(fleet, named.text());
         if (node == null) {
             throw new ToolException("no node " + named.text() + "; 'stowage node list' shows all");
         }
@@ -73,7 +75,8 @@ final class NodeChoice {
         final List<NodeRow> found = fleet.nodes().stream()
                 .filter(node -> name.equals(node.rack()) || name.equals(path(node)))
                 .toList();
-        final List<String> paths = found.stream().map(NodeChoice::path).distinct().sorted().toList();
+        final List<String> paths =
+                found.stream().map(NodeChoice::path).distinct().sorted().toList();
         if (paths.size() != 1) {
             throw new ToolException(
                     paths.isEmpty()

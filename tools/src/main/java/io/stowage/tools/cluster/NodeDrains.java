@@ -1,6 +1,5 @@
 package io.stowage.tools.cluster;
 
-import java.util.function.ToIntFunction;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
@@ -10,6 +9,7 @@ import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Confirmation;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,9 +83,15 @@ final class NodeDrains {
             return drain(operator, fleet, chunks, question, drain -> forget(operator, fleet, id, chunks, drain));
         }
 
-        private int forget(final BlockingOperator operator, final Fleet fleet, final int id, final List<ChunkRow> chunks, final Drain drain) {
+        private int forget(
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final int id,
+                final List<ChunkRow> chunks,
+                final Drain drain) {
             if (!drain.isDone()) {
-                return tell(drain.outcome(), drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id));
+                return tell(
+                        drain.outcome(), drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id));
             }
             return tell(
                     operator.command(() -> operator.client().removeNode(id)),
@@ -118,14 +124,21 @@ final class NodeDrains {
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
             final String kept = "what joined later is taken for the new machine, and stays: " + Drain.names(staying);
             final String question = "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
-                            + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
+                    + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
             final String done = staying.isEmpty()
                     ? "node " + id
                             + " has no chunks any more: the old machine may be switched off now, and the new one is"
                             + " awaited at " + node.dataIp() + ", with empty disks"
                     : "node " + id + " is rid of its old chunks; " + kept;
-            return drain(operator, fleet, old, question, drain -> tell(
-                    drain.outcome(), drain.isDone() ? done : drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id)));
+            return drain(
+                    operator,
+                    fleet,
+                    old,
+                    question,
+                    drain -> tell(
+                            drain.outcome(),
+                            drain.isDone() ? done : drain.unfinished("node " + id + " is not empty yet"),
+                            drain.json("node", id)));
         }
 
         /**

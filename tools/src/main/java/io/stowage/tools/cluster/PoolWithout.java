@@ -1,17 +1,16 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.codecs.Role;
-import org.jspecify.annotations.Nullable;
-import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.CommandHeaderEncoder;
-import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
@@ -26,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -108,7 +107,8 @@ final class PoolWithout {
      *
      * @return null: an extent finds too few nodes.
      */
-    @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
+    @Nullable
+    HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
         final int count = Math.max(Limits.small().chunks(), left.size());
         final Limits limits = new Limits(count, 3 * count, 1, count, 1, count, count, count);
         try (EngineTarget engine = new EngineTarget(limits, false)) {
@@ -122,7 +122,8 @@ final class PoolWithout {
                 register(runner, left.get(i), i + 1, tier);
                 final long bytes = heldBytes.getOrDefault(left.get(i).chunk(), 0L);
                 if (bytes > 0) {
-                    held.add(Json.object("chunk", i + 1, "tier", tier, "provision", "THICK", "segments", 1, "bytes", bytes));
+                    held.add(Json.object(
+                            "chunk", i + 1, "tier", tier, "provision", "THICK", "segments", 1, "bytes", bytes));
                 }
             }
             runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":1}");
@@ -131,10 +132,14 @@ final class PoolWithout {
                     + "\"replicas\":" + widest + "}]}");
             if (!isOk(granted)
                     || (!held.isEmpty()
-                            && !isOk(runner.runLine(Json.line(Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
+                            && !isOk(runner.runLine(Json.line(
+                                    Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
                 return null;
             }
-            return queries(engine).headroom().stream().filter(row -> row.tier() == tier).findFirst().orElse(null);
+            return queries(engine).headroom().stream()
+                    .filter(row -> row.tier() == tier)
+                    .findFirst()
+                    .orElse(null);
         }
     }
 

@@ -1,27 +1,27 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.tools.ToolException;
-import java.util.stream.Stream;
-import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Reason;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BalanceStatus;
-import java.util.ArrayList;
-import io.stowage.server.health.Fleet;
-import io.stowage.tools.output.Page;
-import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.ToolException;
+import io.stowage.tools.output.Page;
 import java.time.Instant;
 import java.time.ZoneId;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** Balance: filling the chunks of each pool alike. */
 @Command(
@@ -43,7 +43,10 @@ public final class RebalanceCommand extends Group {
     public RebalanceCommand() {}
 
     /** How far it is. */
-    @Command(name = "status", description = "Show why balance runs, waits or has stopped, how far it and the drains are, and what was refused.")
+    @Command(
+            name = "status",
+            description =
+                    "Show why balance runs, waits or has stopped, how far it and the drains are, and what was refused.")
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
@@ -53,7 +56,10 @@ public final class RebalanceCommand extends Group {
     }
 
     /** What it would do. */
-    @Command(name = "preview", description = "Show what balance would move, how long that takes, and how full the chunks are then. Changes nothing.")
+    @Command(
+            name = "preview",
+            description =
+                    "Show what balance would move, how long that takes, and how full the chunks are then. Changes nothing.")
     static final class Preview extends ListCommand {
         @Option(names = "--all", description = "List all chunks, not only those that give and gain the most.")
         private boolean all;
@@ -89,7 +95,10 @@ public final class RebalanceCommand extends Group {
             final BalanceStatus status = operator.moves().balance();
             return tell(
                     outcome,
-                    status.inWindow() ? "balance may run again" : "balance may run again in its window: " + Window.of(status).text(),
+                    status.inWindow()
+                            ? "balance may run again"
+                            : "balance may run again in its window: "
+                                    + Window.of(status).text(),
                     "paused",
                     false);
         }
@@ -106,7 +115,8 @@ public final class RebalanceCommand extends Group {
         @Parameters(
                 paramLabel = "WHEN",
                 arity = "0..*",
-                description = "Hours as in 22:00-06:00, days as in Sat,Sun or mon-fri, a time zone as in Europe/Berlin or UTC-5 (default: this machine's); or always.")
+                description =
+                        "Hours as in 22:00-06:00, days as in Sat,Sun or mon-fri, a time zone as in Europe/Berlin or UTC-5 (default: this machine's); or always.")
         private List<String> words = new ArrayList<>();
 
         private @Nullable TypedWindow typed;
@@ -133,7 +143,8 @@ public final class RebalanceCommand extends Group {
             return show(
                     operator,
                     operator.command(() -> operator.client()
-                            .rebalanceWindow(window.startMinute(), window.endMinute(), window.days(), window.offsetMinutes())),
+                            .rebalanceWindow(
+                                    window.startMinute(), window.endMinute(), window.days(), window.offsetMinutes())),
                     window.summerTime(zone, now));
         }
 
@@ -141,11 +152,18 @@ public final class RebalanceCommand extends Group {
             final BalanceStatus status = operator.moves().balance();
             return tell(
                     outcome,
-                    new Lines().add("window", BalancePage.window(status)).add("note", note).text(),
-                    "window", Window.of(status).json(),
-                    "inWindow", status.inWindow(),
-                    "paused", status.paused(),
-                    "note", note);
+                    new Lines()
+                            .add("window", BalancePage.window(status))
+                            .add("note", note)
+                            .text(),
+                    "window",
+                    Window.of(status).json(),
+                    "inWindow",
+                    status.inWindow(),
+                    "paused",
+                    status.paused(),
+                    "note",
+                    note);
         }
     }
 
@@ -167,7 +185,8 @@ public final class RebalanceCommand extends Group {
         final int leaveOut(final BlockingOperator operator, final boolean on, final String done) {
             Steering.require(operator, SUBJECT);
             final Fleet fleet = Fleet.of(operator);
-            final List<ChunkRow> chosen = Stream.concat(nodes.chunks(fleet).stream(), FleetSearch.chunks(fleet, chunks).stream())
+            final List<ChunkRow> chosen = Stream.concat(
+                            nodes.chunks(fleet).stream(), FleetSearch.chunks(fleet, chunks).stream())
                     .distinct()
                     .toList();
             if (chosen.isEmpty()) {
@@ -184,7 +203,8 @@ public final class RebalanceCommand extends Group {
     /** Leaves chunks out. */
     @Command(
             name = "exclude",
-            description = "Leave chunks out of balance: of nodes and racks, those that they have now. New data, rebuilds and drains still use them.")
+            description =
+                    "Leave chunks out of balance: of nodes and racks, those that they have now. New data, rebuilds and drains still use them.")
     static final class Exclude extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {

@@ -1,10 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Tier;
@@ -12,11 +9,8 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Text;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Whether the chunks that stay can take what others hold. By sums, for servers below level 3 of the rules, which cannot be asked. */
 final class RoomToLeave {
@@ -51,13 +45,16 @@ final class RoomToLeave {
                 space.stream().filter(row -> placeOf(row).equals(place)).toList();
         final long heldBytes = rows.stream().mapToLong(SpaceRow::allocated).sum();
         final long limitPpm = limitPpm(rows);
-        final long limitBytes = new PoolWithout(fleet, config, place.pool(), leaving).left().stream()
-                .mapToLong(chunk -> ConfigTable.share(PoolWithout.capacity(chunk, place.tier()), limitPpm))
-                .sum();
+        final long limitBytes = new PoolWithout(fleet, config, place.pool(), leaving)
+                .left().stream()
+                        .mapToLong(chunk -> ConfigTable.share(PoolWithout.capacity(chunk, place.tier()), limitPpm))
+                        .sum();
         return limitBytes >= heldBytes
                 ? Optional.empty()
-                : Optional.of("pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier) holds " + Text.bytes(heldBytes)
-                        + ", and the chunks that stay take " + Text.bytes(limitBytes) + "; first add disks, or delete data, for "
+                : Optional.of("pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier) holds "
+                        + Text.bytes(heldBytes)
+                        + ", and the chunks that stay take " + Text.bytes(limitBytes)
+                        + "; first add disks, or delete data, for "
                         + Text.bytes(heldBytes - limitBytes));
     }
 

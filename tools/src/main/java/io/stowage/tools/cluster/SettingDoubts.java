@@ -80,13 +80,15 @@ final class SettingDoubts {
             case MOVE_SLOTS_PER_CHUNK, REPOSITION_LIMIT_PER_CHUNK -> addSlots(doubts, key, value, operator);
             case BALANCE_START_PPM, BALANCE_END_PPM -> {
                 if (value >= HALF_PPM) {
-                    doubts.add("this is how far a chunk may be off its target, not how full it may be: balance will hardly ever run");
+                    doubts.add(
+                            "this is how far a chunk may be off its target, not how full it may be: balance will hardly ever run");
                 }
             }
             case BALANCE_PERIOD_MS -> {
                 if (value < SHORT_PERIOD_MS) {
-                    doubts.add("each plan voids what extent managers have not moved of the last, and they may hardly have heard of it; "
-                            + ClusterSetting.text(key, SHORT_PERIOD_MS) + " or more is safe");
+                    doubts.add(
+                            "each plan voids what extent managers have not moved of the last, and they may hardly have heard of it; "
+                                    + ClusterSetting.text(key, SHORT_PERIOD_MS) + " or more is safe");
                 }
             }
             default -> {}
@@ -94,12 +96,14 @@ final class SettingDoubts {
         return doubts;
     }
 
-    private static void addSlots(final List<String> doubts, final ConfigKey key, final long value, final BlockingOperator operator) {
+    private static void addSlots(
+            final List<String> doubts, final ConfigKey key, final long value, final BlockingOperator operator) {
         final boolean isOfMoves = key == ConfigKey.MOVE_SLOTS_PER_CHUNK;
         if (value == 0) {
-            doubts.add(isOfMoves
-                    ? "this stops drains too: no chunk that is being removed is emptied; to stop balance alone: stowage rebalance pause"
-                    : "this stops rebuilds and drains: no copy begins");
+            doubts.add(
+                    isOfMoves
+                            ? "this stops drains too: no chunk that is being removed is emptied; to stop balance alone: stowage rebalance pause"
+                            : "this stops rebuilds and drains: no copy begins");
         } else if (isOfMoves) {
             operator.config().stream()
                     .filter(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK && row.value() <= value)

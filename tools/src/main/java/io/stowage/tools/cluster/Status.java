@@ -1,20 +1,20 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.codecs.BalanceState;
 import io.stowage.client.blocking.BalanceRow;
-import io.stowage.tools.output.Json;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Tier;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.WorstLoss;
+import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
 import java.time.Instant;
@@ -56,15 +56,26 @@ public final class Status extends ListCommand {
         json.put("maintenance", maintained);
         json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
         json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
-        json.put("balancing", balancing(seen).stream()
-                .map(row -> Json.object(
-                        "pool", row.pool(), "tier", row.tier(), "movedBytes", row.movedBytes(), "leftBytes", row.toMoveBytes() + row.underWayBytes()))
-                .toList());
+        json.put(
+                "balancing",
+                balancing(seen).stream()
+                        .map(row -> Json.object(
+                                "pool",
+                                row.pool(),
+                                "tier",
+                                row.tier(),
+                                "movedBytes",
+                                row.movedBytes(),
+                                "leftBytes",
+                                row.toMoveBytes() + row.underWayBytes()))
+                        .toList());
         return Page.of(json, text(seen, stranded(operator, usable), rules, diagnosis, maintained));
     }
 
     private static List<BalanceRow> balancing(final Observation seen) {
-        return seen.moves().pools().stream().filter(row -> row.state() == BalanceState.RUNNING).toList();
+        return seen.moves().pools().stream()
+                .filter(row -> row.state() == BalanceState.RUNNING)
+                .toList();
     }
 
     /** Free room of no use, where it is worth a word: in the order of the headroom's rows. */
@@ -125,7 +136,8 @@ public final class Status extends ListCommand {
             }
         }
         for (final BalanceRow row : balancing(seen)) {
-            lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "") + BalancePage.progress(row));
+            lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "")
+                    + BalancePage.progress(row));
         }
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));

@@ -17,7 +17,8 @@ final class Steering {
     static void require(final BlockingQueries state, final String what) {
         final RulesStatus rules = state.rules();
         if (rules.newestLevel() < RulesLevel.V0_3) {
-            throw new ToolException(what + " needs a server of version 0.3 or later; upgrade this one (docs/upgrade.md)");
+            throw new ToolException(
+                    what + " needs a server of version 0.3 or later; upgrade this one (docs/upgrade.md)");
         }
         if (rules.level() < RulesLevel.V0_3) {
             throw new ToolException(what + " needs level 3 of the rules, and the cluster is at level " + rules.level()

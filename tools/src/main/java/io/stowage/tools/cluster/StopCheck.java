@@ -1,30 +1,30 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.blocking.TroubleRow;
-import io.stowage.codecs.TroubleKind;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import io.stowage.codecs.Tier;
-import java.util.stream.Stream;
-import io.stowage.client.blocking.SpaceRow;
-import java.util.Set;
-import io.stowage.client.blocking.MoverRow;
-import java.util.Map;
-import io.stowage.client.blocking.LossRow;
-import io.stowage.codecs.Isolation;
-import io.stowage.client.blocking.HolderRow;
-import io.stowage.codecs.Health;
-import java.util.HashSet;
-import io.stowage.codecs.ConfigKey;
-import java.util.stream.Collectors;
-import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HolderRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.MoverRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Text;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether all data stays readable without some chunks. The server knows no extents: only how many segments stand where, how wide extents are, and that no two segments of
@@ -38,7 +38,8 @@ final class StopCheck {
         NOT_KNOWN
     }
 
-    private static final Set<TroubleKind> UNCOUNTED = EnumSet.of(TroubleKind.REPORT_REFUSED, TroubleKind.REPORT_OUTDATED);
+    private static final Set<TroubleKind> UNCOUNTED =
+            EnumSet.of(TroubleKind.REPORT_REFUSED, TroubleKind.REPORT_OUTDATED);
     private static final Set<TroubleKind> DEGRADED =
             EnumSet.of(TroubleKind.SEGMENTS_STALE, TroubleKind.SEGMENTS_GONE, TroubleKind.DATA_LOST);
 
@@ -68,7 +69,10 @@ final class StopCheck {
         final List<LossRow> losses = state.worstLosses();
         state.space().stream()
                 .filter(row -> fleet.find(row.chunk()) != null && Holdouts.holdsAnything(row))
-                .collect(Collectors.groupingBy(row -> new PoolTier(fleet.poolOf(row.chunk()), row.tier()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        row -> new PoolTier(fleet.poolOf(row.chunk()), row.tier()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .forEach((place, rows) -> {
                     checkSpread(place, rows);
                     if (isAllCounted) {
@@ -103,7 +107,11 @@ final class StopCheck {
     }
 
     private void checkCounts(final List<Integer> owing) {
-        Stream.concat(owing.stream(), troubles.stream().filter(row -> UNCOUNTED.contains(row.kind())).map(TroubleRow::subject))
+        Stream.concat(
+                        owing.stream(),
+                        troubles.stream()
+                                .filter(row -> UNCOUNTED.contains(row.kind()))
+                                .map(TroubleRow::subject))
                 .forEach(em -> doubt(em, "has no report in force, and may hold anything there"));
         if (troubles.stream().anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.found() > 0)) {
             doubts.add("the state is from a backup, and not all extent managers have reported since");
@@ -116,22 +124,33 @@ final class StopCheck {
                 .filter(loss -> loss.pool() == place.pool() && loss.tier() == place.tier())
                 .mapToInt(LossRow::widest)
                 .reduce(0, Math::max);
-        final long extents = widest == 0 ? 1 : Math.ceilDiv(rows.stream().mapToLong(SpaceRow::segments).sum(), widest);
-        final List<SpaceRow> running = rows.stream().filter(row -> !Drain.isDead(chunk(row))).toList();
+        final long extents = widest == 0
+                ? 1
+                : Math.ceilDiv(rows.stream().mapToLong(SpaceRow::segments).sum(), widest);
+        final List<SpaceRow> running =
+                rows.stream().filter(row -> !Drain.isDead(chunk(row))).toList();
         final long now = running.stream().mapToLong(SpaceRow::segments).sum();
-        final long then = running.stream().filter(row -> !stopping.contains(row.chunk())).mapToLong(SpaceRow::segments).sum();
+        final long then = running.stream()
+                .filter(row -> !stopping.contains(row.chunk()))
+                .mapToLong(SpaceRow::segments)
+                .sum();
         // A copy may have arrived that is not reported yet.
-        final boolean isCopying = rows.stream().anyMatch(row -> !stopping.contains(row.chunk()) && row.thickRx() + row.thinRx() > 0);
+        final boolean isCopying =
+                rows.stream().anyMatch(row -> !stopping.contains(row.chunk()) && row.thickRx() + row.thinRx() > 0);
         if (!isCopying && then < now && then < extents && (then == 0 || now >= extents)) {
             proofs.add(where(place)
                     + (then == 0
                             ? " has no segment on any other node that runs"
-                            : " has at least " + Text.count(extents, "extent") + ", and only " + Text.count(then, "segment") + " on the other nodes that run"));
+                            : " has at least " + Text.count(extents, "extent") + ", and only "
+                                    + Text.count(then, "segment") + " on the other nodes that run"));
         }
     }
 
     private void checkSpread(final PoolTier place, final List<SpaceRow> rows) {
-        final List<ChunkRow> going = rows.stream().filter(row -> stopping.contains(row.chunk())).map(this::chunk).toList();
+        final List<ChunkRow> going = rows.stream()
+                .filter(row -> stopping.contains(row.chunk()))
+                .map(this::chunk)
+                .toList();
         final Set<Integer> nodes = going.stream().map(ChunkRow::node).collect(Collectors.toSet());
         final List<String> away = rows.stream()
                 .map(this::chunk)
@@ -141,22 +160,27 @@ final class StopCheck {
                 .toList();
         final int before = doubts.size();
         if (nodes.size() > 1) {
-            doubts.add(nodes.size() + " of these nodes hold data of " + where(place) + ", and an extent may have a segment on each");
+            doubts.add(nodes.size() + " of these nodes hold data of " + where(place)
+                    + ", and an extent may have a segment on each");
         } else if (!isByNode && going.size() > 1) {
-            doubts.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place) + " may stand on this node");
+            doubts.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place)
+                    + " may stand on this node");
         }
         if (!going.isEmpty() && !away.isEmpty()) {
-            doubts.add(where(place) + " has data on other chunks that are silent, lost, faulty or isolated: " + Lines.some(away));
+            doubts.add(where(place) + " has data on other chunks that are silent, lost, faulty or isolated: "
+                    + Lines.some(away));
         }
         if (doubts.size() > before) {
-            going.forEach(chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> toAsk.add(row.em())));
+            going.forEach(
+                    chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> toAsk.add(row.em())));
         }
     }
 
     private void checkHolders(final BlockingQueries state) {
         final Map<Integer, Integer> narrowest = new TreeMap<>();
         holders.values().forEach(rows -> rows.forEach(row -> narrowest.merge(row.em(), row.narrowest(), Math::min)));
-        final Map<Integer, MoverRow> movers = state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
+        final Map<Integer, MoverRow> movers =
+                state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
         final Set<Integer> degraded = new HashSet<>();
         state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
         state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
@@ -168,7 +192,9 @@ final class StopCheck {
             } else if (degraded.contains(em)) {
                 doubt(em, "has missing or stale segments");
             } else if (width < 2) {
-                doubt(em, width == 0 ? "has not told how wide its extents are" : "may have extents of a single segment");
+                doubt(
+                        em,
+                        width == 0 ? "has not told how wide its extents are" : "may have extents of a single segment");
             } else if (!mover.takesMoves()) {
                 // The only sign that its heartbeats are of a version which tells of both.
                 doubt(em, "takes no moves, and may be too old to tell of missing and stale segments");

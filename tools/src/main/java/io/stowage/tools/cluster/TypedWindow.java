@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param zone   null: none was named.
  */
 record TypedWindow(Window window, @Nullable ZoneId zone) {
-    private static final String FORMS = "write it like 22:00-06:00, Sat,Sun, 'mon-fri 20:00-06:00 Europe/Berlin' or always";
+    private static final String FORMS =
+            "write it like 22:00-06:00, Sat,Sun, 'mon-fri 20:00-06:00 Europe/Berlin' or always";
     private static final String TIME = "(\\d{1,2})(?:[:.h]?(\\d\\d))?(am|pm|h)?";
     private static final Pattern HOURS = Pattern.compile(TIME + '-' + TIME);
     private static final Pattern OFFSET = Pattern.compile("(?:utc|gmt)?([+-])(\\d{1,2})(?::?(\\d\\d))?");
@@ -45,7 +46,9 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
             } else if (days(word) != 0) {
                 days |= days(word);
             } else if (!word.isEmpty()) {
-                require(!word.equals("never") && !word.equals("off"), "to stop balance, use 'stowage rebalance pause'; to have no window, write always");
+                require(
+                        !word.equals("never") && !word.equals("off"),
+                        "to stop balance, use 'stowage rebalance pause'; to have no window, write always");
                 final Optional<ZoneId> named = zone(word);
                 require(named.isPresent(), "'" + word + "' is no span of hours, day or time zone; " + FORMS);
                 require(zone == null, "name one time zone");
@@ -63,7 +66,9 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
         final int minute = hours.group(group + 1) == null ? 0 : Integer.parseInt(hours.group(group + 1));
         final boolean isOfTwelve = isOfTwelve(hours, group);
         require(isOfTwelve(hours, 1) == isOfTwelve(hours, 4), "write am or pm behind both times, or behind none");
-        final int ofDay = (isOfTwelve ? hour % NOON + (hours.group(group + 2).equals("pm") ? NOON : 0) : hour) * Window.MINUTES_PER_HOUR + minute;
+        final int ofDay = (isOfTwelve ? hour % NOON + (hours.group(group + 2).equals("pm") ? NOON : 0) : hour)
+                        * Window.MINUTES_PER_HOUR
+                + minute;
         require(
                 minute < Window.MINUTES_PER_HOUR
                         && ofDay < Window.MINUTES_PER_DAY + (group == 1 ? 0 : 1)
@@ -78,13 +83,12 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
 
     /** 0: the word names none. A span may pass Sunday. */
     private static int days(final String word) {
-        final String span =
-                switch (word) {
-                    case "daily" -> "mon-sun";
-                    case "weekdays" -> "mon-fri";
-                    case "weekend", "weekends" -> "sat-sun";
-                    default -> word;
-                };
+        final String span = switch (word) {
+            case "daily" -> "mon-sun";
+            case "weekdays" -> "mon-fri";
+            case "weekend", "weekends" -> "sat-sun";
+            default -> word;
+        };
         final int dash = span.indexOf('-');
         final DayOfWeek first = day(dash < 0 ? span : span.substring(0, dash));
         final DayOfWeek last = day(span.substring(dash + 1));
@@ -114,7 +118,9 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
                     .map(ZoneId::of);
         }
         try {
-            return Optional.of(ZoneId.of(offset.group(1) + (offset.group(2).length() == 1 ? "0" : "") + offset.group(2)
+            return Optional.of(ZoneId.of(offset.group(1)
+                    + (offset.group(2).length() == 1 ? "0" : "")
+                    + offset.group(2)
                     + (offset.group(3) == null ? "" : offset.group(3))));
         } catch (final DateTimeException tooFar) {
             return Optional.empty();

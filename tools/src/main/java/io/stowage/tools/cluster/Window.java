@@ -37,7 +37,10 @@ record Window(int startMinute, int endMinute, int days, int offsetMinutes) {
 
     /** With the offset that a time zone has at a moment. */
     Window in(final ZoneId zone, final Instant now) {
-        return isAlways() ? ALWAYS : new Window(startMinute, endMinute, days, minutes(zone.getRules().getOffset(now)));
+        return isAlways()
+                ? ALWAYS
+                : new Window(
+                        startMinute, endMinute, days, minutes(zone.getRules().getOffset(now)));
     }
 
     /** As in {@code Sat,Sun 22:00-06:00 UTC+01:00}, which {@link TypedWindow} reads back. */
@@ -61,12 +64,18 @@ record Window(int startMinute, int endMinute, int days, int offsetMinutes) {
 
     Map<String, @Nullable Object> json() {
         return Json.object(
-                "always", isAlways(),
-                "startMinute", startMinute,
-                "endMinute", endMinute,
-                "days", dayNames(),
-                "offsetMinutes", offsetMinutes,
-                "text", text());
+                "always",
+                isAlways(),
+                "startMinute",
+                startMinute,
+                "endMinute",
+                endMinute,
+                "days",
+                dayNames(),
+                "offsetMinutes",
+                offsetMinutes,
+                "text",
+                text());
     }
 
     static int bit(final DayOfWeek day) {
@@ -82,7 +91,9 @@ record Window(int startMinute, int endMinute, int days, int offsetMinutes) {
 
     private String hours(final int laterMinutes) {
         final int end = Math.floorMod(endMinute + laterMinutes, MINUTES_PER_DAY);
-        return clock(Math.floorMod(startMinute + laterMinutes, MINUTES_PER_DAY)) + '-' + clock(end == 0 ? MINUTES_PER_DAY : end);
+        return clock(Math.floorMod(startMinute + laterMinutes, MINUTES_PER_DAY))
+                + '-'
+                + clock(end == 0 ? MINUTES_PER_DAY : end);
     }
 
     private static String offset(final int minutes) {

@@ -34,7 +34,7 @@ class AllStatesTest {
     private static final int EM = 21;
 
     /** Has the segment, or the reservation, on chunk 1. */
-    private enum Manager {
+    enum Manager {
         NONE,
         HEARD,
         SILENT,

@@ -2,7 +2,6 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.health.Moves;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
@@ -30,6 +29,7 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.Silence;
 import java.util.List;

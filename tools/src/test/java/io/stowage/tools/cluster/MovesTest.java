@@ -2,26 +2,26 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import io.stowage.tools.Cli;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.output.Look;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Page;
+import io.stowage.tools.Cli;
 import io.stowage.tools.cluster.AllStatesTest.Site;
 import io.stowage.tools.cluster.StopCheck.Answer;
-import java.util.List;
+import io.stowage.tools.output.Json;
+import io.stowage.tools.output.Look;
+import io.stowage.tools.output.Page;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** What operators read of balance, drains and stops. Chunk n is on node n in rack n; extent manager 21 holds extents of 3 replicas of 1 GiB. */
 class MovesTest {
     private static final long GIB = 1L << 30;
-    private static final String MOVE = "{'command':'reserveForReposition','em':21,'version':%d,'kind':'MIGRATE','takesSlots':true,'items':"
-            + "[{'tier':'CAPACITY','provision':'THICK','replicas':3,'segmentBytes':1073741824,'sources':%s,'replace':%d,'forBalance':%b}]}";
+    private static final String MOVE =
+            "{'command':'reserveForReposition','em':21,'version':%d,'kind':'MIGRATE','takesSlots':true,'items':"
+                    + "[{'tier':'CAPACITY','provision':'THICK','replicas':3,'segmentBytes':1073741824,'sources':%s,'replace':%d,'forBalance':%b}]}";
 
     private final Site site = new Site(5, 1000 * GIB);
     private int version;
@@ -42,7 +42,8 @@ class MovesTest {
         holds(500, 500, 500, 0, 0);
         assertThat(preview())
                 .contains("TOPOLOGY_CHANGING", "to move 600 GiB", "0.0 % to 50.0 % now, 30.0 % afterwards")
-                .contains("1 n1:10201 500 GiB 50.0 % 30.0 % 200 GiB - SHARES", "now and afterwards you can lose 2 racks");
+                .contains(
+                        "1 n1:10201 500 GiB 50.0 % 30.0 % 200 GiB - SHARES", "now and afterwards you can lose 2 racks");
 
         pass(400);
         site.run(MOVE.formatted(version + 1, "[1,2,3]", 1, true));
@@ -88,7 +89,8 @@ class MovesTest {
         }
         holds(600, 600, 600, 0, 0);
 
-        assertThat(preview()).contains("rack z/r3 ends at 20.0 %, not 36.0 %: it is too large", "rack z/r1 ends at 60.0 %");
+        assertThat(preview())
+                .contains("rack z/r3 ends at 20.0 %, not 36.0 %: it is too large", "rack z/r1 ends at 60.0 %");
     }
 
     @Test
@@ -97,7 +99,7 @@ class MovesTest {
             site.keepAlive(chunk, 2000 * GIB, false);
         }
         site.keepAlive(1, 4000 * GIB, false);
-        holds(300, 1940, 1940, 1940, 1940);
+        holds(100, 2000, 2000, 2000, 1860);
 
         assertThat(preview()).contains("loss now you can lose 1 rack", "afterwards you can lose nothing");
     }
@@ -107,18 +109,22 @@ class MovesTest {
         holds(100, 100, 100, 100, 100);
         site.run("{'command':'removeChunk','chunk':1}");
         site.run("{'command':'setConfig','key':'MOVE_SLOTS_PER_CHUNK','value':0}");
-        assertThat(flat(site.health())).contains("REMOVAL_STUCK", "21 gets no slots", "config reset MOVE_SLOTS_PER_CHUNK");
+        assertThat(flat(site.health()))
+                .contains("REMOVAL_STUCK", "21 gets no slots", "config reset MOVE_SLOTS_PER_CHUNK");
 
         site.run("{'command':'setConfig','key':'MOVE_SLOTS_PER_CHUNK','value':8}");
         site.run(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
         assertThat(site.health()).startsWith("WARN CHUNK_REMOVING");
         pass(310);
-        assertThat(flat(site.health())).contains("REMOVAL_STUCK", "none moved for 5 min", "runs copies, and reports no progress");
+        assertThat(flat(site.health()))
+                .contains("REMOVAL_STUCK", "none moved for 5 min", "runs copies, and reports no progress");
 
         heartbeat += ",'failingSegments':3,'failingChunk':4";
         version++;
         holds(60, 110, 110, 110, 110);
-        assertThat(status()).contains("progress 40 GiB of 100 GiB moved", "extent manager 21 has copies that keep failing; its log");
+        assertThat(status())
+                .contains(
+                        "progress 40 GiB of 100 GiB moved", "extent manager 21 has copies that keep failing; its log");
     }
 
     @Test
@@ -127,8 +133,10 @@ class MovesTest {
         site.run("{'command':'removeChunk','chunk':1}");
         site.ask(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
 
-        assertThat(flat(site.health())).contains("REMOVAL_STUCK", "extent manager 21 finds no room", "add a disk or a node");
-        assertThat(status()).contains("feasible no: the chunks that stay in pool default (CAPACITY tier) lack room for 990 GiB");
+        assertThat(flat(site.health()))
+                .contains("REMOVAL_STUCK", "extent manager 21 finds no room", "add a disk or a node");
+        assertThat(status())
+                .contains("feasible no: the chunks that stay in pool default (CAPACITY tier) lack room for 990 GiB");
     }
 
     @Test
@@ -148,7 +156,8 @@ class MovesTest {
         site.run("{'command':'emHeartbeat','em':21}");
         assertNotKnown(stop(1), "may be too old");
 
-        heartbeat += ",'missingAtRisk':1,'missingOneLeft':0,'missingMoreLeft':0,'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':2";
+        heartbeat +=
+                ",'missingAtRisk':1,'missingOneLeft':0,'missingMoreLeft':0,'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':2";
         pass(5);
         assertNotKnown(stop(1), "has missing or stale segments");
         assertThat(stop(5).answer()).isEqualTo(Answer.YES);
@@ -160,8 +169,9 @@ class MovesTest {
         pass(5);
         assertNotKnown(stop(1), "has not told how wide");
 
-        site.run("{'command':'reserveForAllocation','em':21,'version':2,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3},"
-                + "{'tier':'CAPACITY','provision':'THICK','replicas':1}]}");
+        site.run(
+                "{'command':'reserveForAllocation','em':21,'version':2,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3},"
+                        + "{'tier':'CAPACITY','provision':'THICK','replicas':1}]}");
         assertNotKnown(stop(1), "a single segment");
 
         heartbeat = "";
@@ -177,7 +187,10 @@ class MovesTest {
 
     private StopCheck stop(final Integer... nodes) {
         final Fleet fleet = Fleet.of(site.queries);
-        return new StopCheck(site.queries, fleet, Stream.of(nodes).map(node -> FleetSearch.chunk(fleet, node)).toList());
+        return new StopCheck(
+                site.queries,
+                fleet,
+                Stream.of(nodes).map(node -> FleetSearch.chunk(fleet, node)).toList());
     }
 
     /** So many segments on each chunk. */

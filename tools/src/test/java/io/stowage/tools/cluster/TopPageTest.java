@@ -2,7 +2,6 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.health.Moves;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.NodeRow;
@@ -14,6 +13,7 @@ import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Missing;
+import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Look;
 import java.util.ArrayList;
