@@ -163,7 +163,7 @@ class ClusterCommandsTest {
                         server.run("config", "show", "--where", "KEY=*_MS", "--sort", "key", "--limit", "1", "--json")
                                 .json(),
                         "key"))
-                .containsExactly("CHUNK_SESSION_TIMEOUT_MS");
+                .containsExactly("BALANCE_PERIOD_MS");
         assertThat(server.run("chunk", "list", "--state", "LOST").text()).isEqualTo("none of 3 is like that\n");
         assertThat(server.run("pool", "list", "--rack", "r1").complaint(ExitCode.USAGE))
                 .isEqualTo("stowage: this list has no column 'RACK', but pool, name, chunks, state, used, usable, full,"
