@@ -48,7 +48,7 @@ final class DrainCommands {
             if (cancels) {
                 return cancel(operator, chunks, subject);
             }
-            Steering.require(operator, "a drain that forgets nothing (unlike " + next + ')');
+            Steering.require(operator, "unlike " + next + ", a drain");
             final Drain drain = new Drain(operator, terminal(), fleet, chunks, false);
             if (options.isDryRun()) {
                 return drain.preview(this);

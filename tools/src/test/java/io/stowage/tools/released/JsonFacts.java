@@ -37,7 +37,6 @@ final class JsonFacts {
             recover status        | SERVER
             rebalance status      | SERVER
             rebalance preview     | SERVER
-            plan                  | SERVER
             config set            | SERVER HIGH_WATER_PPM 80%
             config show           | SERVER
             config describe       | SERVER HIGH_WATER_PPM
@@ -51,6 +50,7 @@ final class JsonFacts {
             journal diff          | DIRECTORY 0
             journal what-if       | DIRECTORY --set PLACEMENT_CHOICES=1
             explain               | --dir DIRECTORY --em 1000 --space-version 1
+            plan                  | SERVER --add node --lose disk --grow 1TiB/day
             init                  | --dir ROOT/another
             """.lines().toList();
 
