@@ -9,6 +9,7 @@ import io.stowage.tools.cluster.EmCommand;
 import io.stowage.tools.cluster.HealthCommand;
 import io.stowage.tools.cluster.NodeCommand;
 import io.stowage.tools.cluster.PoolCommand;
+import io.stowage.tools.cluster.RebalanceCommand;
 import io.stowage.tools.cluster.RecoverCommand;
 import io.stowage.tools.cluster.Status;
 import io.stowage.tools.cluster.Top;
@@ -60,6 +61,7 @@ final class Commands {
             Map.entry("pool", PoolCommand::new),
             Map.entry("em", EmCommand::new),
             Map.entry("recover", RecoverCommand::new),
+            Map.entry("rebalance", RebalanceCommand::new),
             Map.entry("capability", CapabilityCommand::new),
             Map.entry("config", ConfigCommand::new),
             Map.entry("alloc", Alloc::new),

@@ -14,5 +14,11 @@ public final class ExitCode {
     /** Done: the cluster serves, and some of its members are not there. */
     public static final int DEGRADED = 3;
 
+    /** A question was answered with no. */
+    public static final int NO = 4;
+
+    /** A question was asked whose answer the server cannot know. */
+    public static final int NOT_KNOWN = 5;
+
     private ExitCode() {}
 }

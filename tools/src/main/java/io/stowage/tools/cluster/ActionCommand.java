@@ -2,9 +2,13 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Json;
+import java.util.List;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Option;
 
 /** A command that changes something on a server, and says what was done. */
@@ -35,6 +39,21 @@ public abstract class ActionCommand extends ClientCommand {
             terminal().line(done);
         }
         return ExitCode.OK;
+    }
+
+    final boolean isJson() {
+        return json;
+    }
+
+    /** Sends a command for each: the first refusal, or how the last one ended. */
+    static <T> Outcome inTurn(final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
+        Outcome outcome =
+                new Outcome(ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());
+        for (int i = 0; i < all.size() && outcome.isOk(); i++) {
+            final T next = all.get(i);
+            outcome = operator.command(() -> send.applyAsLong(next));
+        }
+        return outcome;
     }
 
     @Override

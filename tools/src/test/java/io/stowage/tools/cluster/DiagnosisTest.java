@@ -29,6 +29,7 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.Silence;
 import java.util.List;
@@ -77,6 +78,7 @@ class DiagnosisTest {
                     holdings,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    Moves.NONE,
                     fleet));
         }
     }

@@ -13,6 +13,7 @@ import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Missing;
+import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.output.Look;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class TopPageTest {
                     Holdings.NONE,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    Moves.NONE,
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),
