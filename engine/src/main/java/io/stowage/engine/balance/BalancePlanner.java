@@ -155,8 +155,10 @@ public final class BalancePlanner {
         final int chunk = targets.chunk(position);
         final long sparsePpm = loads.sparsePpm(chunk, tier);
         final long holdings = (long) (loads.reported(chunk, tier) * moversShare);
+        // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
+        final long unsure = ChunkLoads.stored(loads.unmeasured(chunk, tier), targets.thinSparsePpm());
         final long over = targets.takesPart(position) && index.isEligible(chunk)
-                ? targets.load(position) - targets.target(position)
+                ? targets.load(position) - unsure - targets.target(position)
                 : 0;
         final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
         final long out = Math.clamp((long) nominal, 0, holdings);

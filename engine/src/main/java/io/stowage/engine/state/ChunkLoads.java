@@ -27,12 +27,16 @@ public final class ChunkLoads {
 
     /** By other weights, bytes. */
     public long of(final int chunk, final int tier, final long sparsePpm, final long thinSparsePpm) {
-        final long unmeasured = space.term(chunk, tier, Term.THIN_PENDING)
+        final long held = space.allocated(chunk, tier) - ConfigTable.share(unmeasured(chunk, tier), thinSparsePpm);
+        return Math.max(0, held - stored(plan.leaving(chunk, tier), sparsePpm));
+    }
+
+    /** Nominal bytes of thin segments that a measurement may lack. It may as well have them already: then the load counts them twice. */
+    public long unmeasured(final int chunk, final int tier) {
+        return space.term(chunk, tier, Term.THIN_PENDING)
                 + space.term(chunk, tier, Term.THIN_RX)
                 + space.term(chunk, tier, Term.THIN_NEW_FRESH)
                 + space.term(chunk, tier, Term.THIN_NEW_AGING);
-        final long held = space.allocated(chunk, tier) - ConfigTable.share(unmeasured, thinSparsePpm);
-        return Math.max(0, held - stored(plan.leaving(chunk, tier), sparsePpm));
     }
 
     /** What a segment of a chunk is taken to weigh, bytes. */
