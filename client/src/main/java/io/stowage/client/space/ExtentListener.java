@@ -8,6 +8,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -55,6 +56,27 @@ public interface ExtentListener {
      * @param reposition whose extent has lost its data.
      */
     default void onUnrecoverable(final Reposition reposition) {}
+
+    /**
+     * Balance wants segments to leave a chunk; told only after {@link ExtentProtocol#takeMoves}. Put some in the {@link RepositionQueue}, each
+     * {@link Reposition#forBalance for balance}, unless {@link ExtentProtocol#balance} does that.
+     *
+     * @param chunk id.
+     * @param tier  of the segments.
+     * @param bytes nominal; they add to what was told of this chunk and tier since {@link #onMovesVoid}.
+     */
+    default void onMoves(final int chunk, final Tier tier, final long bytes) {}
+
+    /** There is a new plan: forget what is left of all {@link #onMoves}, and remove the moves for balance that still wait. Those that run go on. */
+    default void onMovesVoid() {}
+
+    /**
+     * A move {@link Reposition#forBalance for balance} was refused, and has left the queue. After {@link Reason#NOTHING_TO_BALANCE} forget what is left of its chunk's
+     * bytes; after {@link Reason#SIBLINGS_IN_THE_WAY}, or any other, try another segment.
+     *
+     * @param move with its {@link Reposition#reason}.
+     */
+    default void onMoveRefused(final Reposition move) {}
 
     /**
      * A copy must stop, because its slots go to others: no command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server tells that it has taken them back. Break it
@@ -192,11 +214,26 @@ public interface ExtentListener {
     /**
      * The modes of migrating, draining and elevating are told for the first time, or have changed.
      *
-     * @param migrate what may be migrated; {@link MigrateStrategy#NOT_ALLOWED} while somebody needs recover.
+     * @param migrate what to migrate first; {@link MigrateStrategy#NOT_ALLOWED} from a server that steers nothing.
      * @param drain   how hard to sink data out of the performance tier.
      * @param elevate whether elevating is allowed.
      */
     default void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
+
+    /**
+     * The server has changed a mode, because of these loads; {@link #onModes} has told the modes. Not told where the event is lost and a heartbeat brings the news.
+     *
+     * @param capacityLoadPpm    how full the CAPACITY tier is, parts per million; it decides what to migrate.
+     * @param performanceLoadPpm the same of PERFORMANCE, which decides drain and elevate.
+     */
+    default void onModeCause(final long capacityLoadPpm, final long performanceLoadPpm) {}
+
+    /**
+     * The load of the PERFORMANCE tier is told for the first time, or has changed. A server of 0.2 tells none.
+     *
+     * @param loadPpm how full the tier is, parts per million.
+     */
+    default void onPerformanceLoad(final long loadPpm) {}
 
     /**
      * The versions of topology and node map are told for the first time, or have changed: whoever holds a map of other versions

@@ -55,6 +55,7 @@ public final class ExtentProtocol {
     private final EmConnector connector;
     private final DeltaSender deltas;
     private final CommandQuotas quotas;
+    private final MoveQuotas moves;
     private final Queries queries;
     private final Heartbeat heartbeat;
     private final RunningRepositions running;
@@ -92,7 +93,8 @@ public final class ExtentProtocol {
         queries = new Queries(identity);
         states = new RequestStates(
                 settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
-        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease);
+        moves = new MoveQuotas(listener);
+        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease, moves);
         replies = new ReplyAdapter(identity, listener, connector, heartbeat, lastTold, report, states, running, quotas);
     }
 
@@ -167,6 +169,7 @@ public final class ExtentProtocol {
                 + heartbeat.poll(out, nowNs)
                 + deltas.poll(out, nowNs)
                 + running.poll(out, nowNs)
+                + moves.poll()
                 + states.queue().poll(nowNs)
                 + report.poll(out, nowNs);
     }
@@ -380,7 +383,7 @@ public final class ExtentProtocol {
                 reposition.grantedBytes,
                 succeeded);
         running.end(reposition.number());
-        states.queue().onEnd(reposition);
+        states.queue().onEnd(reposition, succeeded);
     }
 
     /**
@@ -418,6 +421,30 @@ public final class ExtentProtocol {
      */
     public RepositionQueue repositions() {
         return states.queue();
+    }
+
+    /**
+     * Takes part in balance: picks segments as the server asks, and puts them in the {@link #repositions() queue}. {@link ExtentListener#onReposition} tells each move that
+     * may begin.
+     *
+     * @param segments the application's table.
+     * @return what picks them.
+     * @throws IllegalStateException if it was called before.
+     */
+    public MovePicker balance(final MovableSegments segments) {
+        final MovePicker picker = new MovePicker(segments, states.queue(), report, connector::extentBytes);
+        moves.pickBy(picker);
+        return picker;
+    }
+
+    /**
+     * Tells with every heartbeat whether this extent manager takes part in balance. For an application that picks segments itself, by {@link ExtentListener#onMoves};
+     * or to suspend {@link #balance}.
+     *
+     * @param takes default: false. With false, what was told is void with the next heartbeat.
+     */
+    public void takeMoves(final boolean takes) {
+        moves.takeMoves(takes);
     }
 
     /**

@@ -11,7 +11,7 @@ import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Beats at an interval, one beat at a time: tells whether extents need recover, and hears modes, versions, and whether a report
+ * Beats at an interval, one beat at a time: tells whether extents need recover, and hears modes, versions, moves, and whether a report
  * is wanted. A beat without a reply is not repeated; the next one says the same.
  */
 final class Heartbeat {
@@ -30,6 +30,7 @@ final class Heartbeat {
     private final RunningRepositions running;
     private final RepositionQueue repositions;
     private final SlotLease lease;
+    private final MoveQuotas moves;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(128);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final EmHeartbeatEncoder beat = new EmHeartbeatEncoder();
@@ -53,7 +54,8 @@ final class Heartbeat {
             final CommandQuotas quotas,
             final RunningRepositions running,
             final RepositionQueue repositions,
-            final SlotLease lease) {
+            final SlotLease lease,
+            final MoveQuotas moves) {
         this.settings = settings;
         this.identity = identity;
         this.report = report;
@@ -62,6 +64,7 @@ final class Heartbeat {
         this.running = running;
         this.repositions = repositions;
         this.lease = lease;
+        this.moves = moves;
     }
 
     /** A change is told at once. */
@@ -106,6 +109,7 @@ final class Heartbeat {
         identity.writeTo(beat.header(), correlationId);
         final boolean isAnyMissing = needsRecover || repositions.isAnyMissing();
         beat.topologyVersion(topologyVersion).needsRecover(isAnyMissing ? BooleanType.TRUE : BooleanType.FALSE);
+        beat.takesMoves(moves.takesMoves() ? BooleanType.TRUE : BooleanType.FALSE);
         repositions.encode(beat);
         beat.staleSegments(stale.segments())
                 .staleChunk(stale.chunk())
@@ -140,6 +144,7 @@ final class Heartbeat {
         }
         lastTold.topology(reply.topologyVersion(), reply.nodeMapVersion());
         lastTold.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
+        lastTold.performanceLoad(reply.performanceLoadPpm());
         // While one is under way, it may well be what is wanted; the next beat asks again.
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
             report.want();
@@ -151,6 +156,7 @@ final class Heartbeat {
             final long change = each.next().grant();
             quotas.onAllowed(each.kind(), (int) each.chunk(), change, each.allowed());
         }
+        moves.onReply(reply);
     }
 
     void onRefused() {

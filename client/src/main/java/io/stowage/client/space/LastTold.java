@@ -1,11 +1,15 @@
 package io.stowage.client.space;
 
 import io.stowage.codecs.DrainMode;
+import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
 
-/** Tells the listener modes and versions when they differ from what it was told last. */
+/** Tells the listener modes, load and versions when they differ from what it was told last. */
 final class LastTold {
+    private static final long NO_LOAD = EmHeartbeatReplyDecoder.performanceLoadPpmNullValue();
+
     private final ExtentListener listener;
+    private long performanceLoadPpm = NO_LOAD;
     private long topologyVersion = -1;
     private long nodeMapVersion = -1;
     private MigrateStrategy migrate = MigrateStrategy.NULL_VAL;
@@ -21,6 +25,13 @@ final class LastTold {
             topologyVersion = newTopologyVersion;
             nodeMapVersion = newNodeMapVersion;
             listener.onTopology(newTopologyVersion, newNodeMapVersion);
+        }
+    }
+
+    void performanceLoad(final long loadPpm) {
+        if (loadPpm != performanceLoadPpm && loadPpm != NO_LOAD) {
+            performanceLoadPpm = loadPpm;
+            listener.onPerformanceLoad(loadPpm);
         }
     }
 

@@ -144,6 +144,10 @@ final class ReplyAdapter {
             case ModeChangedDecoder.TEMPLATE_ID -> {
                 modeChanged.wrapAndApplyHeader(frame, offset, reader.header());
                 lastTold.modes(modeChanged.migrate(), modeChanged.drain(), modeChanged.elevate() == BooleanType.TRUE);
+                if (modeChanged.capacityLoadPpm() != ModeChangedDecoder.capacityLoadPpmNullValue()) {
+                    lastTold.performanceLoad(modeChanged.performanceLoadPpm());
+                    listener.onModeCause(modeChanged.capacityLoadPpm(), modeChanged.performanceLoadPpm());
+                }
             }
             case TopologyChangedDecoder.TEMPLATE_ID -> {
                 topologyChanged.wrapAndApplyHeader(frame, offset, reader.header());

@@ -32,6 +32,14 @@ public final class Reposition {
         RUNNING
     }
 
+    /** What a segment that was refused waits for. */
+    enum Wait {
+        NOTHING,
+        SLOT,
+        /** Or a source, or whatever else the refusal names. */
+        SPACE
+    }
+
     private final RepositionKind kind;
     private final int spaceClass;
     private final int replaced;
@@ -45,9 +53,12 @@ public final class Reposition {
     private int preferred;
     private int[] sources = NO_CHUNKS;
     private int[] excluded = NO_CHUNKS;
+    private boolean isForBalance;
     private @Nullable Object attachment;
 
     State state = State.IDLE;
+    Wait waitsFor = Wait.NOTHING;
+    MovePicker.@Nullable Pick pick;
     /** By which the queue sorts: the lowest goes first. */
     long order;
 
@@ -99,6 +110,26 @@ public final class Reposition {
      */
     public static Reposition move(final int spaceClass, final int chunk) {
         return new Reposition(RepositionKind.MIGRATE, spaceClass, chunk);
+    }
+
+    /**
+     * The move is one that {@link ExtentListener#onMoves} asked for. It goes behind all other moves, and only to a chunk that should gain. Refused for anything but a
+     * slot, it leaves the queue: {@link ExtentListener#onMoveRefused}.
+     *
+     * @return this.
+     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     */
+    public Reposition forBalance() {
+        if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
+            throw new IllegalStateException("only a Reposition.move is for balance, and before it is added to a queue");
+        }
+        isForBalance = true;
+        return this;
+    }
+
+    /** {@return whether it is {@link #forBalance}} */
+    public boolean isForBalance() {
+        return isForBalance;
     }
 
     /**
@@ -284,7 +315,16 @@ public final class Reposition {
     }
 
     boolean isAsUrgentAs(final Reposition other) {
-        return kind == other.kind && redundancyLeft == other.redundancyLeft;
+        return rank() == other.rank() && redundancyLeft == other.redundancyLeft;
+    }
+
+    /** Rebuilds, then evacuations and the application's own moves, then balance. */
+    int rank() {
+        return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 2 : 1;
+    }
+
+    long nominalBytes(final long extentBytes) {
+        return segmentBytes != 0 ? segmentBytes : extentBytes / Math.max(1, data);
     }
 
     /** One at each chunk that is read, and one where it is written. */
@@ -296,8 +336,14 @@ public final class Reposition {
         return volumePriority;
     }
 
-    int[] sources() {
-        return sources;
+    /** The chunks that may be read. A segment that is moved can be read where it stands; a shard is read nowhere else while its chunk lives. */
+    int[] readable() {
+        if (kind == RepositionKind.RECOVER) {
+            return sources;
+        }
+        final int[] chunks = Arrays.copyOf(sources, data > 0 ? 1 : sources.length + 1);
+        chunks[chunks.length - 1] = replaced;
+        return chunks;
     }
 
     /** Whether the state of one of these chunks matters to it. */
@@ -331,6 +377,9 @@ public final class Reposition {
                 .volumePriority(volumePriority)
                 .prefer(preferred)
                 .preferZone(preferredZone);
+        if (isForBalance) {
+            request.forBalance();
+        }
         if (data > 0) {
             request.erasureCode(data, parity);
         } else {

@@ -1,6 +1,7 @@
 package io.stowage.client.space;
 
 import io.stowage.client.space.Reposition.State;
+import io.stowage.client.space.Reposition.Wait;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
@@ -9,7 +10,9 @@ import io.stowage.codecs.ResultCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +23,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Segments that wait to be rebuilt or moved. Each is asked for in its turn; those that find no free slot wait, and when the server tells that one is free at a
  * chunk, the first of those that can be read there is asked for at once. So none that could run waits for others that cannot.
  *
- * <p>The order: missing segments before those that are moved; whose extent may lose the fewest more segments; whose volume matters more; who came first.
+ * <p>The order: missing segments, then those that are moved, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
  *
  * <p>Each segment that may begin is told by {@link ExtentListener#onReposition}, and ends with {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
  */
@@ -39,8 +42,8 @@ public final class RepositionQueue {
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Of the order, from the highest: kind, redundancy that is left, priority of the volume, age. */
-    private static final int AGE_BITS = 46;
+    /** Of the order, from the highest: rank, redundancy that is left, priority of the volume, age. */
+    private static final int AGE_BITS = 45;
 
     /** Slots that are free at a chunk, as told. */
     private record Freed(int chunk, int slots) {}
@@ -66,13 +69,19 @@ public final class RepositionQueue {
     /** Those that wait for a chunk to change. */
     private final ParkedRepositions parked = new ParkedRepositions();
 
-    /** Those that were refused for another reason, in that order. */
-    private final ArrayDeque<Reposition> stuck = new ArrayDeque<>();
+    /** Missing ones that were refused for another reason, in that order. */
+    private final SequencedSet<Reposition> stuck = new LinkedHashSet<>();
+
+    /** The same of moves. They stand apart, so that a drain without room does not take the turns of rebuilds. */
+    private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
     private final ArrayDeque<Freed> freed = new ArrayDeque<>();
     /** Segments that are missing, whether or not they are being rebuilt, by how many more their extents may lose; the last ones: several. */
     private final int[] missing = new int[3];
+
+    /** Segments that are missing, by what they wait for. */
+    private final int[] waiting = new int[Wait.values().length];
 
     private int unrecoverable;
     private long slotsNeeded;
@@ -101,9 +110,9 @@ public final class RepositionQueue {
         if (segment.state != State.IDLE) {
             throw new IllegalArgumentException("the segment is " + segment.state + " already; add it once");
         }
-        final long kind = segment.kind() == RepositionKind.RECOVER ? 0 : 1;
+        final long rank = segment.rank();
         final long urgency = (long) segment.redundancyLeft() << Byte.SIZE | (0xFF - segment.volumePriority());
-        segment.order = ((kind << (2 * Byte.SIZE)) | urgency) << AGE_BITS | ++added;
+        segment.order = ((rank << (2 * Byte.SIZE)) | urgency) << AGE_BITS | ++added;
         segment.refusal = ResultCode.OK;
         segment.state = State.WAITING;
         line.add(segment);
@@ -132,7 +141,7 @@ public final class RepositionQueue {
             return false;
         }
         take(segment);
-        onEnd(segment);
+        onEnd(segment, false);
         return true;
     }
 
@@ -145,6 +154,7 @@ public final class RepositionQueue {
         return line.size()
                 + blocked.size()
                 + stuck.size()
+                + stuckMoves.size()
                 + parked.size()
                 + asked.values().stream().mapToInt(each -> each.items.size()).sum();
     }
@@ -163,8 +173,8 @@ public final class RepositionQueue {
         beat.missingAtRisk(missing[0])
                 .missingOneLeft(missing[1])
                 .missingMoreLeft(missing[2])
-                .waitingForSlot(blocked.size())
-                .waitingForSpace(stuck.size() + parked.size())
+                .waitingForSlot(waiting[Wait.SLOT.ordinal()])
+                .waitingForSpace(waiting[Wait.SPACE.ordinal()])
                 .slotsNeeded(slotsNeeded)
                 .unrecoverable(unrecoverable);
     }
@@ -181,23 +191,51 @@ public final class RepositionQueue {
         }
     }
 
-    /** A segment runs no longer. */
-    void onEnd(final Reposition segment) {
-        segment.state = State.IDLE;
+    private void waitFor(final Reposition segment, final Wait what) {
+        if (segment.kind() == RepositionKind.RECOVER) {
+            waiting[segment.waitsFor.ordinal()]--;
+            waiting[what.ordinal()]++;
+        }
+        segment.waitsFor = what;
+    }
+
+    /** A segment waits or runs no longer. */
+    void onEnd(final Reposition segment, final boolean succeeded) {
+        leave(segment, succeeded);
         reason(segment, Reason.NONE);
         count(segment, -1);
     }
 
+    private static void leave(final Reposition segment, final boolean succeeded) {
+        final MovePicker.Pick pick = segment.pick;
+        if (pick != null && segment.state == State.RUNNING) {
+            pick.onEnded(succeeded);
+        } else if (pick != null) {
+            pick.onDropped();
+        }
+        segment.pick = null;
+        segment.state = State.IDLE;
+    }
+
     /** Notes why a segment was refused; gives whether that is the first news of its loss. */
     private boolean reason(final Reposition segment, final Reason reason) {
-        final int change = (reason == Reason.SOURCES_LOST ? 1 : 0) - (segment.reason == Reason.SOURCES_LOST ? 1 : 0);
+        final int change = (isLost(segment, reason) ? 1 : 0) - (isLost(segment, segment.reason) ? 1 : 0);
         segment.reason = reason;
         unrecoverable += change;
         return change > 0;
     }
 
+    private static boolean isLost(final Reposition segment, final Reason reason) {
+        return reason == Reason.SOURCES_LOST && !segment.isForBalance();
+    }
+
     int poll(final long nowNs) {
-        if (asked.isEmpty() && line.isEmpty() && blocked.isEmpty() && stuck.isEmpty() && parked.size() == 0) {
+        if (asked.isEmpty()
+                && line.isEmpty()
+                && blocked.isEmpty()
+                && stuck.isEmpty()
+                && stuckMoves.isEmpty()
+                && parked.size() == 0) {
             return 0;
         }
         if (!isTimed || nowNs - retryAtNs >= 0) {
@@ -223,13 +261,19 @@ public final class RepositionQueue {
             take(each);
             lineUp(each);
         }
-        for (int i = Math.min(RETRIES, stuck.size()); i > 0; i--) {
-            lineUp(stuck.remove());
-        }
+        lineUp(stuck, RETRIES);
+        lineUp(stuckMoves, RETRIES);
         parked.wake(this::lineUp);
     }
 
+    private void lineUp(final SequencedSet<Reposition> from, final int count) {
+        for (int i = Math.min(count, from.size()); i > 0; i--) {
+            lineUp(from.removeFirst());
+        }
+    }
+
     private void lineUp(final Reposition segment) {
+        waitFor(segment, Wait.NOTHING);
         segment.state = State.WAITING;
         line.add(segment);
     }
@@ -290,18 +334,23 @@ public final class RepositionQueue {
 
     /** Out of wherever it waits. */
     private void take(final Reposition segment) {
+        waitFor(segment, Wait.NOTHING);
         if (segment.state == State.WAITING) {
             line.remove(segment);
         } else if (blocked.remove(segment)) {
-            for (final int source : segment.sources()) {
+            for (final int source : segment.readable()) {
                 final TreeSet<Reposition> there = blockedAt.get(source);
                 if (there != null && there.remove(segment) && there.isEmpty()) {
                     blockedAt.remove(source);
                 }
             }
         } else if (!parked.remove(segment)) {
-            stuck.remove(segment);
+            stuckLike(segment).remove(segment);
         }
+    }
+
+    private SequencedSet<Reposition> stuckLike(final Reposition segment) {
+        return segment.kind() == RepositionKind.RECOVER ? stuck : stuckMoves;
     }
 
     boolean owns(final long correlationId) {
@@ -316,6 +365,10 @@ public final class RepositionQueue {
         for (final ReserveForRepositionReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); ) {
             items.next();
             final Reposition segment = request.items.get(item++);
+            if (segment.kind() == RepositionKind.MIGRATE && !hasRoom(segment.refusal) && hasRoom(items.result())) {
+                // What held up this one may have held up a whole drain, which should not go on at the pace of retries.
+                lineUp(stuckMoves, 2);
+            }
             segment.refusal = items.result();
             final boolean isNewlyLost =
                     reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
@@ -326,11 +379,18 @@ public final class RepositionQueue {
                     segment.number = running.addOwn(
                             segment.version(), segment.destination(), segment.spaceClass(), segment.grantedBytes);
                 }
+                if (segment.pick != null) {
+                    segment.pick.onGranted();
+                }
                 listener.onReposition(segment);
             } else {
                 items.sbeSkip();
-                refuse(segment);
                 isAllGranted = false;
+                if (segment.isForBalance() && !mayWait(segment)) {
+                    drop(segment);
+                    continue;
+                }
+                refuse(segment);
                 if (isNewlyLost) {
                     listener.onUnrecoverable(segment);
                 }
@@ -341,18 +401,38 @@ public final class RepositionQueue {
         }
     }
 
+    private static boolean hasRoom(final ResultCode result) {
+        return result == ResultCode.OK || result == ResultCode.NO_SLOT;
+    }
+
+    private static boolean mayWait(final Reposition move) {
+        return move.refusal == ResultCode.NO_SLOT && (move.pick == null || !move.pick.isWithdrawn());
+    }
+
+    /** Balance needs no segment in particular. The reason stays for the listener to read. */
+    private void drop(final Reposition segment) {
+        leave(segment, false);
+        listener.onMoveRefused(segment);
+    }
+
     private void refuse(final Reposition segment) {
         segment.state = State.REFUSED;
+        waitFor(segment, segment.refusal == ResultCode.NO_SLOT ? Wait.SLOT : Wait.SPACE);
+        if (segment.reason == Reason.MOVE_UPHILL || segment.reason == Reason.MOVE_LOWERS_SPREAD) {
+            // It is better off where it stands, and will be a second later too.
+            parked.add(segment);
+            return;
+        }
         switch (segment.refusal) {
             case NO_SLOT -> block(segment);
             case NO_SOURCE, UNKNOWN_CHUNK, MALFORMED, CONFLICT -> parked.add(segment);
-            default -> stuck.add(segment);
+            default -> stuckLike(segment).add(segment);
         }
     }
 
     private void block(final Reposition segment) {
         blocked.add(segment);
-        for (final int source : segment.sources()) {
+        for (final int source : segment.readable()) {
             blockedAt
                     .computeIfAbsent(source, chunk -> new TreeSet<>(line.comparator()))
                     .add(segment);
@@ -363,7 +443,8 @@ public final class RepositionQueue {
     void onEnded(final long correlationId) {
         for (final Reposition each : end(correlationId).items) {
             each.state = State.REFUSED;
-            stuck.add(each);
+            waitFor(each, Wait.SPACE);
+            stuckLike(each).add(each);
         }
     }
 

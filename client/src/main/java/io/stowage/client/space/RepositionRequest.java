@@ -1,6 +1,7 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionEncoder.ItemsEncoder;
@@ -137,6 +138,16 @@ public final class RepositionRequest extends ItemizedRequest {
      */
     public RepositionRequest volumePriority(final int priority) {
         item.volumePriority((short) priority);
+        return this;
+    }
+
+    /**
+     * The move is one that {@link ExtentListener#onMoves} asked for: it is granted only towards a chunk that should gain.
+     *
+     * @return this.
+     */
+    public RepositionRequest forBalance() {
+        item.forBalance(BooleanType.TRUE);
         return this;
     }
 

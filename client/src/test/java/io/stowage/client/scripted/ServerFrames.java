@@ -23,6 +23,7 @@ import io.stowage.codecs.ReservationsReplyEncoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.ReserveForRepositionReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.TopologyChangedEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -35,6 +36,10 @@ public final class ServerFrames {
     private ResultCode refusal = ResultCode.NO_SPACE;
     private Reason refusalReason = Reason.NONE;
     private long sessionTimeoutMs;
+    private long plan;
+    private int moveSource;
+    private long moveBytes;
+    private long performanceLoadPpm;
     private long expiredReposition;
     private long lastReposition;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(4096);
@@ -196,6 +201,18 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
+    /** The plan of heartbeats from now on, and what the next one asks to move; 0 bytes: nothing. */
+    public void plan(final long number, final int source, final long bytes) {
+        plan = number;
+        moveSource = source;
+        moveBytes = bytes;
+    }
+
+    /** The load that heartbeats and changes of modes tell from now on. */
+    public void performanceLoadPpm(final long ppm) {
+        performanceLoadPpm = ppm;
+    }
+
     public int heartbeat(
             final long correlationId,
             final long topologyVersion,
@@ -214,15 +231,22 @@ public final class ServerFrames {
                 .reportWanted(reportWanted ? BooleanType.TRUE : BooleanType.FALSE)
                 .repositions(repositions)
                 .sessionTimeoutMs(sessionTimeoutMs)
-                .expiredReposition(expiredReposition);
+                .expiredReposition(expiredReposition)
+                .plan(plan)
+                .performanceLoadPpm(performanceLoadPpm);
         heartbeat.quotasCount(0);
-        heartbeat.movesCount(0);
+        final EmHeartbeatReplyEncoder.MovesEncoder moves = heartbeat.movesCount(moveBytes == 0 ? 0 : 1);
+        if (moveBytes != 0) {
+            moves.next().bytes(moveBytes).source(moveSource).destination(0).tier(Tier.CAPACITY);
+            moveBytes = 0;
+        }
         return MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength();
     }
 
     public int modeChanged(final MigrateStrategy migrate) {
         final ModeChangedEncoder event = new ModeChangedEncoder().wrapAndApplyHeader(buffer, 0, head);
         event.position(position).migrate(migrate).drain(DrainMode.SLOW).elevate(BooleanType.TRUE);
+        event.capacityLoadPpm(610_000).performanceLoadPpm(performanceLoadPpm);
         return MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
     }
 

@@ -6,6 +6,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +14,8 @@ import java.util.List;
 final class RecordingListener implements ExtentListener {
     final List<String> heard = new ArrayList<>();
     final List<String> news = new ArrayList<>();
+    final List<String> moves = new ArrayList<>();
+    final List<String> loads = new ArrayList<>();
     ReserveAction action = ReserveAction.ACCEPT;
 
     @Override
@@ -107,6 +110,31 @@ final class RecordingListener implements ExtentListener {
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
         heard.add("stopped " + result + " " + reason);
+    }
+
+    @Override
+    public void onMoves(final int chunk, final Tier tier, final long bytes) {
+        moves.add(bytes + " off " + chunk + " " + tier);
+    }
+
+    @Override
+    public void onMovesVoid() {
+        moves.add("void");
+    }
+
+    @Override
+    public void onMoveRefused(final Reposition move) {
+        moves.add("refused " + move.reason());
+    }
+
+    @Override
+    public void onModeCause(final long capacityLoadPpm, final long performanceLoadPpm) {
+        loads.add("cause " + capacityLoadPpm + " " + performanceLoadPpm);
+    }
+
+    @Override
+    public void onPerformanceLoad(final long loadPpm) {
+        loads.add("load " + loadPpm);
     }
 
     @Override

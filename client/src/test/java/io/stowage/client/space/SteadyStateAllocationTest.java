@@ -97,6 +97,17 @@ class SteadyStateAllocationTest {
     @Test
     void shouldAllocateNothingInTheSteadyState() {
         // given
+        protocol.balance(new MovableSegments() {
+            @Override
+            public long[] extentsOn(final int chunk) {
+                throw new AssertionError("nothing is to move");
+            }
+
+            @Override
+            public Reposition move(final long extent, final int chunk) {
+                throw new AssertionError("nothing is to move");
+            }
+        });
         protocol.onConnected(sent);
         protocol.poll(nowNs);
         assertThat(sent.templateId).isEqualTo(ConnectEmDecoder.TEMPLATE_ID);
@@ -179,6 +190,8 @@ class SteadyStateAllocationTest {
         deltas += sent.deltaCount;
         sent.deltaCount = 0;
         if (sent.heartbeatId != 0) {
+            server.plan(heartbeats / 3, 0, 0);
+            server.performanceLoadPpm(heartbeats);
             deliver(server.heartbeat(sent.heartbeatId, 1, MigrateStrategy.LOW, false));
             sent.heartbeatId = 0;
             heartbeats++;

@@ -1,0 +1,257 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.Tier;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Picks the segments that balance moves, and puts them in the {@link RepositionQueue}. The server says how many bytes should leave which chunk, and chooses each
+ * destination; {@link ExtentListener#onReposition} tells which move may begin, and {@link ExtentProtocol#endReposition(Reposition, boolean)} ends it.
+ *
+ * <ul>
+ *   <li>A few segments of each chunk wait at a time; the server's slots bound how many run.
+ *   <li>One segment of an extent moves at a time, so that each is placed beside the one before.
+ *   <li>A segment that is refused gives its turn to another. Each is tried once a plan, and each plan tries them in another order.
+ *   <li>A segment that was moved stays where it is while the run lasts.
+ * </ul>
+ *
+ * <p>Allocates only while there is something to move. Not thread-safe.
+ */
+public final class MovePicker {
+    /** Moves off one chunk that wait for their turn. */
+    private static final int WAITING = 4;
+
+    /** After so many refusals in a row, a chunk rests until the next plan. */
+    private static final int REFUSALS = 32;
+
+    /** The same of copies that fail: each costs I/O, and keeps space until the next report. */
+    private static final int FAILURES = 4;
+
+    /** The server does not tell when a run ends: it counts as ended after so many plans in which nothing was picked or under way. */
+    private static final int IDLE_PLANS = 10;
+
+    private static final int LOOKS_PER_POLL = 256;
+
+    private record Place(int chunk, Tier tier) {}
+
+    private record Segment(long extent, int chunk) {}
+
+    /** What should leave a tier of a chunk in one plan. */
+    private static final class Quota {
+        private final Place place;
+        private long leftBytes;
+
+        /** Those before {@link #untried} have not had their turn. Null until they are needed. */
+        private long @Nullable [] extents;
+
+        private int untried = Integer.MAX_VALUE;
+        private int waiting;
+        private int refusals;
+        private int failures;
+        private boolean isClosed;
+        private boolean isDue;
+
+        private Quota(final Place place) {
+            this.place = place;
+        }
+
+        private boolean wantsMore() {
+            return !isClosed && leftBytes > 0 && untried > 0 && waiting < WAITING;
+        }
+    }
+
+    /** A move that waits or runs. */
+    final class Pick {
+        private final Quota quota;
+        private final long extent;
+        private final long bytes;
+        private final Reposition move;
+        private boolean isWithdrawn;
+
+        private Pick(final Quota quota, final long extent, final long bytes, final Reposition move) {
+            this.quota = quota;
+            this.extent = extent;
+            this.bytes = bytes;
+            this.move = move;
+        }
+
+        /** Whether it should not wait for a slot: it was withdrawn while it was asked for. */
+        boolean isWithdrawn() {
+            return isWithdrawn;
+        }
+
+        private void withdraw() {
+            isWithdrawn = true;
+            queue.remove(move);
+        }
+
+        void onGranted() {
+            quota.waiting--;
+            quota.refusals = 0;
+            schedule(quota);
+        }
+
+        /** The server has counted its bytes either way. */
+        void onEnded(final boolean succeeded) {
+            picks.remove(extent);
+            if (succeeded) {
+                quota.failures = 0;
+                isReportDue |= SpaceClass.provision(move.spaceClass()) == Provision.THIN;
+                moved.add(new Segment(extent, move.destination()));
+            } else if (++quota.failures >= FAILURES) {
+                close(quota);
+            }
+        }
+
+        /** It was refused or withdrawn, and never ran. */
+        void onDropped() {
+            picks.remove(extent);
+            quota.waiting--;
+            quota.leftBytes += bytes;
+            if (move.reason() == Reason.NOTHING_TO_BALANCE || ++quota.refusals >= REFUSALS) {
+                close(quota);
+            }
+            schedule(quota);
+        }
+    }
+
+    private final MovableSegments segments;
+    private final RepositionQueue queue;
+    private final SpaceReport report;
+    private final LongSupplier extentBytes;
+    private final Map<Place, Quota> quotas = new HashMap<>();
+    private final ArrayDeque<Quota> due = new ArrayDeque<>();
+    private final Long2ObjectHashMap<Pick> picks = new Long2ObjectHashMap<>();
+
+    /** Where this run has put segments. */
+    private final Set<Segment> moved = new HashSet<>();
+
+    private long plan;
+    private int idlePlans;
+    private boolean isReportDue;
+
+    MovePicker(
+            final MovableSegments segments,
+            final RepositionQueue queue,
+            final SpaceReport report,
+            final LongSupplier extentBytes) {
+        this.segments = segments;
+        this.queue = queue;
+        this.report = report;
+        this.extentBytes = extentBytes;
+    }
+
+    /**
+     * Takes back the move of an extent that was deleted or needs a repair; another segment is picked in its place. One that has been asked for may still be granted.
+     *
+     * @param extent id; nothing happens where no move of it waits.
+     */
+    public void withdraw(final long extent) {
+        final Pick pick = picks.get(extent);
+        if (pick != null) {
+            pick.withdraw();
+        }
+    }
+
+    /** What is left of the plan before is void. */
+    void onPlan(final long number) {
+        plan = number;
+        idlePlans = picks.isEmpty() ? Math.min(IDLE_PLANS, idlePlans + 1) : 0;
+        if (idlePlans == IDLE_PLANS) {
+            moved.clear();
+        }
+        if (!quotas.isEmpty() || !picks.isEmpty()) {
+            quotas.values().forEach(MovePicker::close);
+            quotas.clear();
+            List.copyOf(picks.values()).forEach(Pick::withdraw);
+        }
+    }
+
+    void onMoves(final int chunk, final Tier tier, final long bytes) {
+        final Quota quota = quotas.computeIfAbsent(new Place(chunk, tier), Quota::new);
+        quota.leftBytes += bytes;
+        schedule(quota);
+    }
+
+    /** Lists one chunk at most: the walk over its extents may be long. */
+    int poll() {
+        int looks = 0;
+        boolean hasListed = false;
+        while (!due.isEmpty() && looks < LOOKS_PER_POLL) {
+            final Quota quota = due.element();
+            if (!quota.wantsMore()) {
+                due.remove().isDue = false;
+            } else if (quota.extents != null) {
+                pick(quota, draw(quota, quota.extents));
+            } else if (hasListed) {
+                break;
+            } else {
+                quota.extents = segments.extentsOn(quota.place.chunk);
+                quota.untried = quota.extents.length;
+                hasListed = true;
+            }
+            looks++;
+        }
+        if (isReportDue && picks.isEmpty() && due.isEmpty()) {
+            // Until it is reported, a thin segment counts twice where it has arrived: as reserved and as measured. The
+            // next plan should not see that.
+            isReportDue = false;
+            report.want();
+        }
+        return looks;
+    }
+
+    /** One step of a Fisher-Yates shuffle. */
+    private long draw(final Quota quota, final long[] extents) {
+        final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.place.chunk, quota.untried));
+        final int index = Math.floorMod(seed, quota.untried);
+        final long extent = extents[index];
+        extents[index] = extents[--quota.untried];
+        return extent;
+    }
+
+    private void pick(final Quota quota, final long extent) {
+        final int chunk = quota.place.chunk;
+        if (picks.containsKey(extent) || moved.contains(new Segment(extent, chunk))) {
+            return;
+        }
+        final Reposition move = segments.move(extent, chunk);
+        if (move == null || SpaceClass.tier(move.spaceClass()) != quota.place.tier) {
+            return;
+        }
+        final long bytes = move.nominalBytes(extentBytes.getAsLong());
+        // Moving it would miss the quota by more than leaving it.
+        if (bytes / 2 > quota.leftBytes) {
+            return;
+        }
+        queue.add(move.forBalance());
+        final Pick pick = new Pick(quota, extent, bytes, move);
+        move.pick = pick;
+        picks.put(extent, pick);
+        quota.leftBytes -= bytes;
+        quota.waiting++;
+        idlePlans = 0;
+    }
+
+    private void schedule(final Quota quota) {
+        if (!quota.isDue && quota.wantsMore()) {
+            quota.isDue = true;
+            due.add(quota);
+        }
+    }
+
+    private static void close(final Quota quota) {
+        quota.isClosed = true;
+        quota.extents = null;
+    }
+}

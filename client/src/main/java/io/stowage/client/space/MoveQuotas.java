@@ -1,0 +1,67 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.EmHeartbeatReplyDecoder;
+import org.jspecify.annotations.Nullable;
+
+/** Hands the moves of heartbeat replies to the listener and the picker, and tells both when a new plan makes them void. */
+final class MoveQuotas {
+    private final ExtentListener listener;
+    private @Nullable MovePicker picker;
+    private boolean takesMoves;
+    private boolean hasTold;
+    private long plan;
+
+    MoveQuotas(final ExtentListener listener) {
+        this.listener = listener;
+    }
+
+    boolean takesMoves() {
+        return takesMoves;
+    }
+
+    void takeMoves(final boolean takes) {
+        takesMoves = takes;
+    }
+
+    void pickBy(final MovePicker newPicker) {
+        if (picker != null) {
+            throw new IllegalStateException("moves are picked already; call balance once");
+        }
+        picker = newPicker;
+        takesMoves = true;
+    }
+
+    int poll() {
+        return picker == null ? 0 : picker.poll();
+    }
+
+    /** Reads the end of a reply. An older server has neither plans nor moves. */
+    void onReply(final EmHeartbeatReplyDecoder reply) {
+        final long newest = takesMoves ? reply.plan() : 0;
+        if (newest != plan) {
+            onPlan(newest);
+        }
+        if (!takesMoves) {
+            return;
+        }
+        for (final EmHeartbeatReplyDecoder.MovesDecoder each = reply.moves(); each.hasNext(); ) {
+            final int chunk = (int) each.next().source();
+            hasTold = true;
+            if (picker != null) {
+                picker.onMoves(chunk, each.tier(), each.bytes());
+            }
+            listener.onMoves(chunk, each.tier(), each.bytes());
+        }
+    }
+
+    private void onPlan(final long newest) {
+        plan = newest;
+        if (picker != null) {
+            picker.onPlan(newest);
+        }
+        if (hasTold) {
+            hasTold = false;
+            listener.onMovesVoid();
+        }
+    }
+}

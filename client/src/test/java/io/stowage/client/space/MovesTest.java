@@ -1,0 +1,327 @@
+package io.stowage.client.space;
+
+import static io.stowage.client.space.EmHarness.MIB;
+import static io.stowage.client.space.EmHarness.SECOND_NS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.scripted.SentFrames;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.EmHeartbeatDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.MigrateStrategy;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SlotsFreedEncoder;
+import io.stowage.codecs.Tier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What an extent manager hears of balance, which segments are picked, and how moves wait beside rebuilds. */
+class MovesTest implements MovableSegments {
+    private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    private static final int FAST = SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL);
+    private static final int FULL = 7;
+    private static final int EMPTY = 8;
+
+    private final EmHarness em = new EmHarness(EmHarness.quiet().heartbeatIntervalNs(SECOND_NS)).ready();
+    private final RepositionQueue queue = em.protocol.repositions();
+    private final List<Reposition> described = new ArrayList<>();
+
+    /** The chunk that each item of the requests has replaced, negative where it was for balance. */
+    private final List<Integer> asked = new ArrayList<>();
+
+    private EmHeartbeatDecoder beat = new EmHeartbeatDecoder();
+    private int extents = 1_000;
+    private int spaceClass = THICK;
+    private int destination;
+
+    @Override
+    public long[] extentsOn(final int chunk) {
+        return LongStream.rangeClosed(1, extents).toArray();
+    }
+
+    @Override
+    public @Nullable Reposition move(final long extent, final int chunk) {
+        described.add(Reposition.move(spaceClass, chunk)
+                .segmentBytes(MIB)
+                .sources(1, 2)
+                .attach(extent));
+        return described.getLast();
+    }
+
+    /** Answers whatever is sent, until nothing is. */
+    private void serve() {
+        for (int idle = 0; idle < 8; idle++) {
+            em.protocol.poll(em.nowNs);
+            for (; !em.sent.isEmpty(); idle = 0) {
+                answer(em.sent.take());
+            }
+        }
+    }
+
+    private void answer(final SentFrames.Frame frame) {
+        switch (frame.header().templateId()) {
+            case EmHeartbeatDecoder.TEMPLATE_ID -> {
+                beat = new EmHeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
+                em.deliver(em.server.heartbeat(frame.correlationId(), 1, MigrateStrategy.LOW, false));
+            }
+            case ReserveForRepositionDecoder.TEMPLATE_ID -> {
+                final var items = new ReserveForRepositionDecoder()
+                        .wrapAndApplyHeader(frame.buffer(), 0, frame.header())
+                        .items();
+                final int[] destinations = new int[items.count()];
+                Arrays.fill(destinations, destination);
+                for (final var item : items) {
+                    asked.add((int) item.replace() * (item.forBalance() == BooleanType.TRUE ? -1 : 1));
+                    item.sbeSkip();
+                }
+                em.deliver(em.server.repositionReserved(frame.correlationId(), MIB, destinations));
+            }
+            default -> em.deliver(em.server.command(frame.correlationId(), ResultCode.OK, Reason.NONE, 0, 0));
+        }
+    }
+
+    private void second() {
+        asked.clear();
+        em.nowNs += SECOND_NS;
+        serve();
+    }
+
+    private void plan(final long number, final int chunk, final long bytes) {
+        described.clear();
+        em.server.plan(number, chunk, bytes);
+        second();
+    }
+
+    private List<Long> describedExtents() {
+        return described.stream()
+                .map(each -> (Long) Objects.requireNonNull(each.attachment()))
+                .toList();
+    }
+
+    @Test
+    void shouldTellNothingToWhoTakesNoPart() {
+        plan(1, FULL, MIB);
+        assertThat(beat.takesMoves()).isEqualTo(BooleanType.FALSE);
+        plan(2, 0, 0);
+        assertThat(em.listener.moves).isEmpty();
+    }
+
+    @Test
+    void shouldTellMovesAndWhenTheyAreVoid() {
+        em.protocol.takeMoves(true);
+        plan(1, FULL, 3);
+        assertThat(beat.takesMoves()).isEqualTo(BooleanType.TRUE);
+        plan(1, FULL, 4);
+        plan(2, FULL, 5);
+        plan(3, 0, 0);
+        plan(4, FULL, 6);
+        em.protocol.takeMoves(false);
+        second();
+
+        assertThat(em.listener.moves)
+                .containsExactly(
+                        "3 off 7 CAPACITY",
+                        "4 off 7 CAPACITY",
+                        "void",
+                        "5 off 7 CAPACITY",
+                        "void",
+                        "6 off 7 CAPACITY",
+                        "void");
+    }
+
+    @Test
+    void shouldTellTheLoadWhenItChangesAndNoneOfAnOlderServer() {
+        em.listener.loads.clear();
+        em.server.performanceLoadPpm(250_000);
+        second();
+        second();
+        em.server.performanceLoadPpm(300_000);
+        em.deliver(em.server.modeChanged(MigrateStrategy.MEDIUM));
+
+        em.server.performanceLoadPpm(1);
+        deliverAsOf02(em.server.modeChanged(MigrateStrategy.HIGH));
+        em.protocol.takeMoves(true);
+        em.pass(SECOND_NS);
+        deliverAsOf02(em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
+
+        assertThat(em.listener.loads).containsExactly("load 250000", "load 300000", "cause 610000 300000");
+        assertThat(em.listener.news).endsWith("modes HIGH SLOW true", "modes NOT_ALLOWED SLOW true");
+        assertThat(em.listener.moves).isEmpty();
+    }
+
+    private void deliverAsOf02(final int length) {
+        new MessageHeaderEncoder().wrap(new UnsafeBuffer(em.server.buffer()), 0).version(2);
+        em.deliver(length);
+    }
+
+    @Test
+    void shouldAskForRebuildsThenEvacuationsThenBalance() {
+        queue.add(Reposition.move(THICK, 3).forBalance().volumePriority(254).sources(1));
+        queue.add(Reposition.move(THICK, 4).redundancyLeft(254).sources(1));
+        queue.add(Reposition.recover(THICK, 5).redundancyLeft(254).sources(1));
+        serve();
+
+        assertThat(asked).containsExactly(5, 4, -3);
+        assertThatThrownBy(() -> Reposition.recover(THICK, 5).forBalance()).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void shouldCountOnlyMissingSegmentsAsWaiting() {
+        for (final ResultCode refusal : List.of(ResultCode.NO_SLOT, ResultCode.NO_SPACE, ResultCode.NO_SOURCE)) {
+            em.server.refuseBy(refusal);
+            queue.add(Reposition.move(THICK, 4).sources(1));
+            queue.add(Reposition.recover(THICK, 5).sources(1));
+            serve();
+        }
+        second();
+
+        assertThat(queue.size()).isEqualTo(6);
+        assertThat(beat.missingAtRisk()).isEqualTo(3);
+        assertThat(beat.waitingForSlot()).isEqualTo(1);
+        assertThat(beat.waitingForSpace()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldRetryARebuildBesideADrainWithoutRoomAndGoOnAtOnceWhenThereIsRoom() {
+        em.server.refuseBy(ResultCode.NO_SPACE);
+        for (int i = 0; i < 500; i++) {
+            queue.add(Reposition.move(THICK, 4).sources(1));
+        }
+        serve();
+        queue.add(Reposition.recover(THICK, 5).sources(1));
+        serve();
+
+        second();
+        assertThat(asked).startsWith(5).hasSizeLessThan(20);
+
+        em.server.refuseBy(ResultCode.NO_SLOT);
+        second();
+        assertThat(queue.waitingForSlots()).isEqualTo(501);
+    }
+
+    @Test
+    void shouldSeldomAskAgainForAMoveThatGoesUphill() {
+        em.server.refuseBy(ResultCode.NO_SPACE, Reason.MOVE_UPHILL);
+        queue.add(Reposition.move(THICK, 4).sources(1));
+        serve();
+        int tries = 0;
+        for (int i = 0; i < 30; i++) {
+            second();
+            tries += asked.size();
+        }
+        assertThat(tries).isBetween(1, 3);
+    }
+
+    @Test
+    void shouldAskForTheShardsOfTheChunkAtWhichASlotIsFree() {
+        em.server.refuseBy(ResultCode.NO_SLOT);
+        for (int i = 0; i < 20; i++) {
+            queue.add(Reposition.move(THICK, i < 18 ? 4 : 5).erasureCode(2, 1).sources(1, 2));
+        }
+        serve();
+        asked.clear();
+
+        final UnsafeBuffer event = new UnsafeBuffer(new byte[64]);
+        new SlotsFreedEncoder()
+                .wrapAndApplyHeader(event, 0, new MessageHeaderEncoder())
+                .chunk(5)
+                .allowed(1)
+                .kind(CommandKind.RECOVER);
+        em.protocol.onFrame(event, 0, event.capacity(), em.nowNs);
+        serve();
+
+        assertThat(asked).containsExactly(5, 5);
+    }
+
+    @Test
+    void shouldPickAsManyBytesAsAreAskedFor() {
+        em.protocol.balance(this);
+        destination = EMPTY;
+        plan(1, FULL, 10 * MIB + MIB / 4);
+
+        assertThat(asked).hasSize(10).containsOnly(-FULL);
+    }
+
+    @Test
+    void shouldPickNothingOfAnotherTier() {
+        em.protocol.balance(this);
+        spaceClass = FAST;
+        plan(1, FULL, MIB);
+
+        assertThat(described).isNotEmpty();
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void shouldLetAFewWaitForSlotsUntilTheyAreWithdrawnOrVoid() {
+        final MovePicker picker = em.protocol.balance(this);
+        em.server.refuseBy(ResultCode.NO_SLOT);
+        plan(1, FULL, 500 * MIB);
+        assertThat(queue.size()).isEqualTo(4);
+
+        picker.withdraw(describedExtents().getFirst());
+        serve();
+        assertThat(described).hasSize(5);
+        assertThat(queue.size()).isEqualTo(4);
+
+        plan(2, 0, 0);
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void shouldTryOthersWhereSiblingsAreInTheWayButNotForEver() {
+        em.protocol.balance(this);
+        em.server.refuseBy(ResultCode.NO_DOMAIN, Reason.SIBLINGS_IN_THE_WAY);
+        plan(1, FULL, MIB);
+        final List<Long> first = describedExtents();
+        assertThat(first).hasSize(32).doesNotHaveDuplicates();
+        assertThat(em.listener.moves).endsWith("refused SIBLINGS_IN_THE_WAY");
+        second();
+        assertThat(asked).isEmpty();
+
+        plan(2, FULL, MIB);
+        assertThat(describedExtents()).hasSize(32).filteredOn(first::contains).hasSizeLessThan(8);
+    }
+
+    @Test
+    void shouldDropTheRestWhereNothingIsToBalance() {
+        em.protocol.balance(this);
+        em.server.refuseBy(ResultCode.CONFLICT, Reason.NOTHING_TO_BALANCE);
+        plan(1, FULL, 500 * MIB);
+
+        assertThat(asked).hasSize(4);
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void shouldMoveOneSegmentOfAnExtentAtATimeAndNoneTwiceInARun() {
+        em.protocol.balance(this);
+        extents = 1;
+        destination = EMPTY;
+        plan(1, FULL, MIB);
+        final Reposition running = described.getFirst();
+
+        plan(2, 1, MIB);
+        assertThat(asked).isEmpty();
+
+        em.protocol.endReposition(running, true);
+        for (int number = 3; number < 12; number++) {
+            plan(number, EMPTY, MIB);
+            assertThat(asked).isEmpty();
+        }
+        plan(12, EMPTY, MIB);
+        assertThat(asked).as("the run is over").containsExactly(-EMPTY);
+    }
+}
