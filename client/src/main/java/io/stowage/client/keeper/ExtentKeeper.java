@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the extents of an application whole. It allocates and reports them, rebuilds what a lost chunk had, empties chunks that leave, renews stale segments, compares
+ * Keeps the extents of an application whole. It allocates and reports them, rebuilds what a lost chunk had, empties chunks that leave, takes part in balance, renews stale segments, compares
  * the disks with the table, and deletes what nobody needs. The application keeps its {@link ExtentTable} and moves the bytes, by its {@link Disks}.
  *
  * <p>Call {@link #poll()} some dozen times a second at least. Not thread-safe: use it from one thread, or under one lock together with the table. What goes wrong
@@ -39,6 +39,9 @@ public final class ExtentKeeper implements AutoCloseable {
                 .listener(keeper);
         client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
         clock = session.nanoClock();
+        if (context.balances) {
+            keeper.balance(client.protocol());
+        }
     }
 
     /**
@@ -171,6 +174,7 @@ public final class ExtentKeeper implements AutoCloseable {
         private ExtentSettings settings = new ExtentSettings();
         private long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
         private Consumer<Chunk> chunkListener = _ -> {};
+        private boolean balances = true;
 
         /**
          * The rest has defaults.
@@ -207,6 +211,17 @@ public final class ExtentKeeper implements AutoCloseable {
                 throw new IllegalArgumentException("an interval is positive, found " + intervalNs + " ns");
             }
             compareIntervalNs = intervalNs;
+            return this;
+        }
+
+        /**
+         * Whether it moves segments from full chunks to empty ones when the server asks. Chunks that leave are emptied either way.
+         *
+         * @param takesPart default: true.
+         * @return this.
+         */
+        public Context balance(final boolean takesPart) {
+            balances = takesPart;
             return this;
         }
 

@@ -13,7 +13,7 @@ public interface ExtentTable {
     Collection<Extent> extents();
 
     /**
-     * The extents with a segment on a chunk; asked when the chunk changes its state, and for each comparison with its disk.
+     * The extents with a segment on a chunk; asked when the chunk changes its state, once a plan while balance takes from it, and for each comparison with its disk.
      *
      * @param chunk id.
      * @return unless overridden, what a walk over {@link #extents} finds. A large table wants an index.

@@ -55,6 +55,11 @@ final class Keeper implements ExtentListener, Repairs.Listener {
         return books.ledger();
     }
 
+    /** Takes part in balance from now on. */
+    void balance(final ExtentProtocol protocol) {
+        repairs.balance(protocol);
+    }
+
     int poll(final ExtentProtocol protocol, final long nowNs) {
         int work = calls.poll() + chunks.poll(protocol, nowNs) + allocations.poll(protocol, nowNs);
         if (!chunks.isKnown()) {

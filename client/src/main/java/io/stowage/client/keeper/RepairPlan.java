@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *  current   leaves                       moved
  * </pre>
  *
+ * Where no row fits and all chunks are alive, balance may move a segment.
+ *
  * @param chunk          that has the segment now.
  * @param sources        chunks with the other current segments, silent ones too: the new segment keeps away from their failure domains.
  * @param excluded       chunks that cannot be the destination.
@@ -29,7 +31,8 @@ record RepairPlan(
     enum Action {
         RENEW,
         REBUILD,
-        MOVE
+        MOVE,
+        BALANCE
     }
 
     /**
@@ -38,10 +41,7 @@ record RepairPlan(
      * @param avoided a chunk to which copies have failed; 0: none.
      */
     static @Nullable RepairPlan of(final Extent extent, final ChunkMap chunks, final int avoided) {
-        final long readable =
-                extent.currentChunks().stream().filter(chunks::isAlive).count();
-        final int redundancyLeft = (int) Math.max(0, readable - extent.kind().needed());
-        final boolean isReadable = readable >= extent.kind().needed();
+        final int redundancyLeft = Math.max(0, spare(extent, chunks));
         Action first = null;
         int index = 0;
         for (int i = 0; i < extent.segments().size(); i++) {
@@ -52,9 +52,27 @@ record RepairPlan(
                 index = i;
             }
         }
-        if (first == null) {
-            return null;
-        }
+        return first == null ? null : of(first, index, extent, chunks, avoided);
+    }
+
+    /** The move of the segment on a chunk; null unless the extent is whole, and stays so without a repair. */
+    static @Nullable RepairPlan forBalance(final Extent extent, final ChunkMap chunks, final int chunk) {
+        final boolean isWhole =
+                extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()));
+        return isWhole && extent.indexOf(chunk) >= 0 && of(extent, chunks, 0) == null
+                ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
+                : null;
+    }
+
+    /** Segments beyond those that hold all the data; negative where too few can be read. */
+    private static int spare(final Extent extent, final ChunkMap chunks) {
+        return (int) extent.currentChunks().stream().filter(chunks::isAlive).count()
+                - extent.kind().needed();
+    }
+
+    private static RepairPlan of(
+            final Action action, final int index, final Extent extent, final ChunkMap chunks, final int avoided) {
+        final int spare = spare(extent, chunks);
         final Segment replaced = extent.segments().get(index);
         final List<Integer> sources = new ArrayList<>();
         final List<Integer> excluded = new ArrayList<>();
@@ -62,14 +80,14 @@ record RepairPlan(
             final Chunk chunk = chunks.get(segment.chunk());
             if (chunk != null && !segment.equals(replaced)) {
                 // Told of the lost ones, the server can say whether the data is lost.
-                final boolean isSource = !segment.isStale() && (!chunk.isLost() || !isReadable);
+                final boolean isSource = !segment.isStale() && (!chunk.isLost() || spare < 0);
                 (isSource ? sources : excluded).add(chunk.id());
             }
         }
         if (avoided != 0 && extent.indexOf(avoided) < 0) {
             excluded.add(avoided);
         }
-        return new RepairPlan(first, index, replaced.chunk(), sources, excluded, redundancyLeft);
+        return new RepairPlan(action, index, replaced.chunk(), sources, excluded, Math.max(0, spare));
     }
 
     private static @Nullable Action actionFor(
@@ -93,7 +111,7 @@ record RepairPlan(
         final Reposition reposition = switch (action) {
             case RENEW -> Reposition.renew(kind.spaceClass(), chunk);
             case REBUILD -> Reposition.recover(kind.spaceClass(), chunk);
-            case MOVE -> Reposition.move(kind.spaceClass(), chunk);
+            case MOVE, BALANCE -> Reposition.move(kind.spaceClass(), chunk);
         };
         if (kind.dataShards() == 0) {
             reposition.replicas(kind.segments());

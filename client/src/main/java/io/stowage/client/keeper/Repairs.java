@@ -1,6 +1,8 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.MovableSegments;
+import io.stowage.client.space.MovePicker;
 import io.stowage.client.space.Reposition;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -24,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  *  review --plan--&gt; queued --granted, the plan still holds--&gt; copying --the copy is up to date--&gt; stored --&gt; review
  *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
  * </pre>
+ *
+ * A move for balance becomes a job only when it is granted, so that no repair waits behind it in the queue. It is not tried again.
  */
-final class Repairs {
+final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -80,6 +84,7 @@ final class Repairs {
     /** By the numbers of their repositions. */
     private final Map<Long, Copy> copying = new HashMap<>();
 
+    private @Nullable MovePicker picker;
     private long nowNs;
 
     Repairs(
@@ -100,6 +105,35 @@ final class Repairs {
     /** Something has changed about an extent, or about one of its chunks. */
     void review(final long extent, final long atNs) {
         reviews.add(extent, atNs);
+        if (picker != null) {
+            picker.withdraw(extent);
+        }
+    }
+
+    void balance(final ExtentProtocol protocol) {
+        picker = protocol.balance(this);
+    }
+
+    @Override
+    public long[] extentsOn(final int chunk) {
+        return books.table().extentsOn(chunk).stream().mapToLong(Extent::id).toArray();
+    }
+
+    @Override
+    public @Nullable Reposition move(final long id, final int chunk) {
+        final Extent extent = books.extent(id);
+        final RepairPlan plan = extent == null ? null : planForBalance(extent, chunk);
+        if (extent == null || plan == null) {
+            return null;
+        }
+        final Job job = new Job(id);
+        job.plan = plan;
+        job.reposition = plan.toReposition(extent.kind()).attach(job);
+        return job.reposition;
+    }
+
+    private @Nullable RepairPlan planForBalance(final Extent extent, final int chunk) {
+        return jobs.containsKey(extent.id()) ? null : RepairPlan.forBalance(extent, chunks, chunk);
     }
 
     void onGranted(final Reposition reposition) {
@@ -191,7 +225,12 @@ final class Repairs {
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
         final Job job = (Job) Objects.requireNonNull(reposition.attachment());
         final Extent extent = books.extent(job.extent);
-        final RepairPlan plan = extent == null ? null : RepairPlan.of(extent, chunks, job.avoided);
+        final RepairPlan plan = extent == null
+                ? null
+                : reposition.isForBalance()
+                        ? planForBalance(
+                                extent, Objects.requireNonNull(job.plan).chunk())
+                        : RepairPlan.of(extent, chunks, job.avoided);
         if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.require(reposition.destination())) {
             protocol.endReposition(reposition, false);
             end(job, nowNs + SOON_NS);
@@ -204,6 +243,7 @@ final class Repairs {
         final Copy copy =
                 new Copy(extent, plan.index(), sources(job, plan, extent, reposition), chunk(reposition.destination()));
         job.copy = copy;
+        jobs.put(job.extent, job);
         copying.put(reposition.number(), copy);
         calls.start(
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
@@ -270,6 +310,15 @@ final class Repairs {
 
     private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
+        if (!reposition.isForBalance()) {
+            countFailure(job, reposition);
+        }
+        end(job, nowNs);
+        listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
+        copy.sources().forEach(source -> listener.onDoubt(source.id(), nowNs));
+    }
+
+    private void countFailure(final Job job, final Reposition reposition) {
         job.failures++;
         job.failedAtNs = nowNs;
         if (job.failures >= FAILURES_TO_TELL) {
@@ -281,9 +330,6 @@ final class Repairs {
                 && job.failures < FAILURES_BEFORE_ELSEWHERE;
         // It may as well be the source that fails, so one failure is not held against a destination.
         job.avoided = mayWait || job.failures == 1 ? 0 : reposition.destination();
-        end(job, nowNs);
-        listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
-        copy.sources().forEach(source -> listener.onDoubt(source.id(), nowNs));
     }
 
     private void end(final Job job, final long reviewAtNs) {

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.codecs.ConfigKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random faults beside random writes: no answered write is ever lost, and in the end table, disks and server agree. */
+/** Random faults beside random writes and balance: no answered write is ever lost, and in the end table, disks and server agree. */
 @Tag("sized")
 class KeeperHistoryTest {
     private static final int STEPS = 400;
@@ -27,7 +28,14 @@ class KeeperHistoryTest {
         try (Store store = new Store(9, random)) {
             store.fill(15, Store.REPLICAS);
             store.fill(5, ExtentKind.erasureCode(Store.THICK, Store.MIB, 3, 2));
+            // So few extents are never far off: balance has to be touchy.
+            store.configure(ConfigKey.BALANCE_START_PPM, 0);
+            store.configure(ConfigKey.BALANCE_PERIOD_MS, 2_000);
+            store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
             for (int step = 0; step < STEPS; step++) {
+                if (step % (STEPS / 3 + 1) == 0) {
+                    store.addDisk();
+                }
                 use(store, random);
                 if (random.nextInt(8) == 0) {
                     hurt(store, random);
@@ -49,6 +57,7 @@ class KeeperHistoryTest {
             store.table.extents().forEach(extent -> store.write(extent.id()));
             store.awaitOrder();
             assertThat(store.disks.copies).hasSizeGreaterThan(10);
+            assertThat(store.askedForBalance).isPositive();
         }
     }
 

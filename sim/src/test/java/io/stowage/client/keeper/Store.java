@@ -11,6 +11,7 @@ import io.stowage.client.keeper.MemoryDisks.Name;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -18,6 +19,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
@@ -28,6 +30,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -65,6 +68,18 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     /** What each disk measures of its thin segments. */
     long thinUsedBytes;
+
+    /** And so much more for each segment that it has. */
+    long thinBytesPerSegment;
+
+    /** Where disks stand that register from now on. */
+    String rack = "r";
+
+    /** Segments for which a reposition was asked, counted with each request. */
+    long askedRepositions;
+
+    /** Those of them that were for balance. */
+    long askedForBalance;
 
     /** Replies to reservations come as from a server of 0.2. */
     boolean tellsNoReason;
@@ -119,6 +134,30 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         connect();
     }
 
+    /** The server is killed, and comes back with its state after a while. */
+    void restartServer(final long awayMs) {
+        disconnect();
+        final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        server.engine()
+                .snapshot((buffer, offset, length) ->
+                        snapshot.writeBytes(copyOf(buffer, offset, length).byteArray()));
+        final long backAtMs = server.nowMs() + awayMs;
+        server.close();
+        server = new LocalEngine(new Engine(Limits.small(), RulesLevel.NEWEST), backAtMs).observe(this);
+        server.load(new UnsafeBuffer(snapshot.toByteArray()));
+        for (final long endMs = nowMs + awayMs; nowMs < endMs; ) {
+            nowMs += STEP_MS;
+            disks.run(nowMs);
+            protocol.poll(nowNs());
+            keeper.poll(protocol, nowNs());
+        }
+        connect();
+    }
+
+    void configure(final ConfigKey key, final long value) {
+        server.require(server.configure(operator, key, value));
+    }
+
     Disk addDisk() {
         final int port = disks.all.size() + 1;
         disks.all.put(port, new Disk());
@@ -128,7 +167,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     /** The disk at a port gets whatever id is next. */
     Disk register(final int port) {
         final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + port);
-        server.require(server.registerNode(operator, ip, "n" + port, "z", "r", ""));
+        server.require(server.registerNode(operator, ip, "n" + port, "z", rack, ""));
         server.require(server.registerChunk(operator, ip, port, "", DISK_BYTES, 0));
         final Disk disk = Objects.requireNonNull(disks.all.get(port));
         disk.chunk = server.registeredChunk();
@@ -141,7 +180,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         if (disk.isUp && fences.containsKey(port)) {
             final KeepAliveWriter keepAlive = server.keepAlive(
                     new Sender(Role.CHUNK, disk.chunk, disk.incarnation, 10L + port), fences.get(port));
-            keepAlive.tier(Tier.CAPACITY, DISK_BYTES).thinUsedNormal(thinUsedBytes);
+            keepAlive
+                    .tier(Tier.CAPACITY, DISK_BYTES)
+                    .thinUsedNormal(thinUsedBytes + thinBytesPerSegment * disk.files.size());
             if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
                 fences.put(port, server.fence());
             }
@@ -170,7 +211,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     private ExtentProtocol newProtocol() {
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
-        return new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
+        final ExtentProtocol started = new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
+        keeper.balance(started);
+        return started;
     }
 
     /** The extent manager is killed, and starts with a table. */
@@ -208,6 +251,16 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == ReserveForRepositionDecoder.TEMPLATE_ID) {
+            for (final var item : new ReserveForRepositionDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .items()) {
+                askedRepositions++;
+                askedForBalance += item.forBalance() == BooleanType.TRUE ? 1 : 0;
+                item.sbeSkip();
+            }
+        }
         toServer.add(copyOf(buffer, offset, length));
         return 1;
     }

@@ -1,0 +1,193 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ConfigKey;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The keeper moves what balance asks for, and empties chunks at the pace of their slots. */
+class KeeperBalanceTest {
+    private static final long PERIOD_MS = 5_000;
+    private static final int EXTENTS = 240;
+
+    private final Random random = new Random(1);
+    private final Store store = new Store(0, random);
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private void addRack(final String name) {
+        store.rack = name;
+        for (int i = 0; i < 3; i++) {
+            store.addDisk();
+        }
+    }
+
+    /** Nine disks of 80 segments, and three empty ones: 180 have to move. */
+    private void fillAndAddRack(final ExtentKind kind) {
+        store.configure(ConfigKey.BALANCE_PERIOD_MS, PERIOD_MS);
+        store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
+        List.of("a", "b", "c").forEach(this::addRack);
+        store.fill(EXTENTS, kind);
+        store.pass(Store.COMPARE_MS / 2 + PERIOD_MS);
+        assertThat(store.disks.copies).isEmpty();
+        addRack("d");
+    }
+
+    private BalanceRow balance() {
+        return store.queries().moves().balance().pools().getFirst();
+    }
+
+    private void writeUntilEven() {
+        store.await("it is even", () -> {
+            final long id = 1L + random.nextInt(EXTENTS);
+            if (!store.keeper.isCopying(id)) {
+                assertThat(store.write(id)).isTrue();
+            }
+            return balance().state() == BalanceState.EVEN;
+        });
+    }
+
+    private void assertEvenAndEachMovedOnce(final int mostCopies) {
+        store.pass(PERIOD_MS);
+        store.await("all is whole", () -> store.keeper.status().equals(KeeperStatus.SETTLED) && store.isWhole());
+        final IntSummaryStatistics files = store.disks.all.values().stream()
+                .mapToInt(disk -> disk.files.size())
+                .summaryStatistics();
+        assertThat(files.getSum()).isEqualTo(3 * EXTENTS);
+        assertThat(List.of(files.getMin(), files.getMax()))
+                .allSatisfy(count -> assertThat(count).isBetween(57, 63));
+        assertThat(store.disks.copies.stream().map(copy -> copy.extent().id() + "/" + copy.index()))
+                .doesNotHaveDuplicates()
+                .hasSizeBetween(171, mostCopies);
+        for (final Extent extent : store.table.extents()) {
+            assertThat(extent.currentChunks().stream().map(chunk -> (chunk - 1) / 3))
+                    .as("racks of %s", extent)
+                    .doesNotHaveDuplicates();
+        }
+        final long asked = store.askedRepositions;
+        store.pass(20 * PERIOD_MS);
+        assertThat(store.askedRepositions).isEqualTo(asked);
+        assertThat(store.errors).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFillARackThatJoinsWhileExtentsAreWritten(final boolean isThin) {
+        store.thinBytesPerSegment = isThin ? Store.MIB * 3 / 4 : 0;
+        fillAndAddRack(ExtentKind.replicas(isThin ? Store.THIN : Store.THICK, Store.MIB, 3));
+
+        writeUntilEven();
+
+        // A disk measures a thin segment that has left until it is deleted, and may give one more for that.
+        assertEvenAndEachMovedOnce(isThin ? 189 : 183);
+    }
+
+    @Test
+    void shouldGoOnAfterTheServerHasRestarted() {
+        fillAndAddRack(Store.REPLICAS);
+        store.await("a third has moved", () -> store.disks.copies.size() >= 60);
+
+        store.restartServer(10_000);
+        assertThat(store.disks.copies).hasSizeLessThan(120);
+        writeUntilEven();
+
+        assertEvenAndEachMovedOnce(183);
+        store.awaitOrder();
+    }
+
+    @Test
+    void shouldLeaveExtentsAloneThatAreNotWhole() {
+        fillAndAddRack(Store.REPLICAS);
+        store.configure(ConfigKey.RECOVER_DELAY_MS, 3_600_000);
+        store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 60_000);
+        store.disks.of(1).isUp = false;
+
+        store.await("much has moved", () -> store.disks.copies.size() >= 100);
+
+        assertThat(store.disks.copies).noneMatch(copy -> copy.extent().indexOf(1) >= 0);
+    }
+
+    @Test
+    void shouldLetADrainTakeOver() {
+        fillAndAddRack(Store.REPLICAS);
+        store.disks.lateMs = 2_000;
+        store.await("moves wait", () -> store.protocol.repositions().waitingForSlots() > 20);
+
+        store.server.require(store.server.removeChunk(store.operator, 1));
+        store.pass(500);
+        final int before = store.disks.copies.size();
+        store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
+
+        assertThat(store.disks.copies.subList(before, store.disks.copies.size()))
+                .filteredOn(copy -> copy.extent().indexOf(1) >= 0)
+                .isNotEmpty()
+                .allMatch(copy -> copy.index() == copy.extent().indexOf(1));
+        writeUntilEven();
+        store.awaitOrder();
+    }
+
+    @Test
+    void shouldTryAFewCopiesAPlanWhereTheyFail() {
+        fillAndAddRack(Store.REPLICAS);
+        final List<Disk> added = List.of(store.disks.of(10), store.disks.of(11), store.disks.of(12));
+        added.forEach(disk -> disk.refusesWrites = true);
+        store.await("it has begun", () -> !store.disks.copies.isEmpty());
+        store.pass(PERIOD_MS - 1_500);
+        assertThat(store.disks.copies).hasSizeLessThan(120);
+
+        added.forEach(disk -> disk.refusesWrites = false);
+        writeUntilEven();
+        store.awaitOrder();
+        assertThat(added).allSatisfy(disk -> assertThat(disk.files).hasSizeGreaterThan(54));
+    }
+
+    @Test
+    void shouldMoveNothingWhereItTakesNoPart() {
+        store.protocol.takeMoves(false);
+        fillAndAddRack(Store.REPLICAS);
+        store.pass(4 * PERIOD_MS);
+
+        assertThat(balance().state()).isEqualTo(BalanceState.NO_MOVERS);
+        assertThat(store.askedRepositions).isZero();
+    }
+
+    /** A shard is read where it stands, so three chunks give 24 at a time; a replica is read anywhere, and twelve chunks have slots for 48. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDrainManySegmentsAtThePaceOfTheSlots(final boolean isCoded) {
+        List.of("a", "b", "c", "d").forEach(this::addRack);
+        store.fill(2_000, new ExtentKind(Store.THICK, Store.MIB / 16, 3, isCoded ? 2 : 0, 0, 0));
+        final List<Integer> leaving = List.of(1, 4, 7);
+        final int segments = leaving.stream()
+                .mapToInt(chunk -> store.table.extentsOn(chunk).size())
+                .sum();
+        store.disks.longestMs = 1;
+        store.disks.lateMs = 1_500;
+        final long copyMs = 2_000;
+        final long startNs = store.nowNs();
+
+        leaving.forEach(chunk -> store.server.require(store.server.removeChunk(store.operator, chunk)));
+        store.await("all have begun", () -> store.disks.copies.size() >= segments);
+
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(store.nowNs() - startNs);
+        assertThat(tookMs).isLessThan(segments * copyMs / (isCoded ? 24 : 48) * 3 / 2);
+        assertThat(store.askedRepositions).isLessThan(12L * segments);
+        store.pass(2 * copyMs);
+        assertThat(leaving)
+                .allSatisfy(chunk -> assertThat(store.table.extentsOn(chunk)).isEmpty());
+        assertThat(store.disks.copies).hasSize(segments);
+    }
+}
