@@ -7,6 +7,8 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentState;
+import io.stowage.client.space.MovableSegments;
+import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
@@ -20,20 +22,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ShutdownSignalBarrier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An extent manager that keeps as many extents as it is told: it asks for space, remembers which chunks gave it, reports that, and drops extents that are too many. One
- * thread does everything, by {@link #poll()}.
+ * An extent manager that keeps as many extents as it is told: it asks for space, remembers which chunks gave it, reports that, moves segments for balance, and drops extents
+ * that are too many. One thread does everything, by {@link #poll()}.
  */
-public final class ExtentManager implements ExtentListener, AutoCloseable {
+public final class ExtentManager implements ExtentListener, MovableSegments, AutoCloseable {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int REPLICAS = 3;
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A segment that is to leave a chunk, and its extent as it was then. */
+    private record Move(long id, ExtentTable.Extent extent, int chunk) {}
 
     private final ExtentTable table;
     private final int wanted;
@@ -48,6 +55,7 @@ public final class ExtentManager implements ExtentListener, AutoCloseable {
                 .session(session)
                 .ledger(table.ledger(THICK))
                 .listener(this));
+        client.protocol().balance(this);
     }
 
     /**
@@ -150,6 +158,49 @@ public final class ExtentManager implements ExtentListener, AutoCloseable {
     @Override
     public void onUnknown(final long correlationId) {
         pause();
+    }
+
+    @Override
+    public long[] extentsOn(final int chunk) {
+        return table.extentsOn(chunk);
+    }
+
+    /** The server picks the destination, away from the other replicas. */
+    @Override
+    public @Nullable Reposition move(final long id, final int chunk) {
+        final ExtentTable.Extent extent = table.extent(id);
+        if (extent == null || !extent.chunks().contains(chunk)) {
+            return null;
+        }
+        return Reposition.move(THICK, chunk)
+                .segmentBytes(extent.segmentBytes())
+                .redundancyLeft(REPLICAS - 1)
+                .sources(extent.chunks().stream().mapToInt(Integer::intValue).filter(other -> other != chunk).toArray())
+                .attach(new Move(id, extent, chunk));
+    }
+
+    /** These extents have no data. One that has is copied here, from {@code readFrom()} to {@code destination()}, and the rest follows when that is done. */
+    @Override
+    public void onReposition(final Reposition reposition) {
+        final Move move = (Move) Objects.requireNonNull(reposition.attachment());
+        // The extent may have been dropped while the move waited.
+        final boolean isMoved = move.extent.equals(table.extent(move.id)) && save(move, reposition);
+        if (isMoved) {
+            client.removeSegments(move.extent.version(), move.chunk, THICK, 1, move.extent.segmentBytes());
+            System.out.println("moved a segment from chunk " + move.chunk + " to " + reposition.destination());
+        }
+        client.endReposition(reposition, isMoved);
+        client.reportSpace();
+    }
+
+    private boolean save(final Move move, final Reposition reposition) {
+        try {
+            table.replace(move.id, move.extent.moved(move.chunk, reposition.destination(), reposition.version()));
+            return true;
+        } catch (final IOException notSaved) {
+            System.err.println("a segment stays, as the table cannot be saved: " + notSaved);
+            return false;
+        }
     }
 
     @Override

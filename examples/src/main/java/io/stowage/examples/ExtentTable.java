@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Which chunks hold which extent, in a file that survives the program: a line an extent, its segment size and its chunks. */
+/** Which chunks hold which extent, in a file that survives the program: a line an extent, its segment size and its chunks. Its id is its place. */
 final class ExtentTable {
     private final Path file;
     private final List<Extent> extents = new ArrayList<>();
@@ -18,7 +20,7 @@ final class ExtentTable {
     /**
      * An extent.
      *
-     * @param version      of the request that reserved it; 0 for one of an earlier run.
+     * @param version      of the newest request that reserved a segment of it; 0 for one of an earlier run.
      * @param segmentBytes nominal size on each chunk.
      * @param chunks       ids, one a replica.
      */
@@ -29,6 +31,11 @@ final class ExtentTable {
                     0,
                     Long.parseLong(words.getFirst()),
                     words.stream().skip(1).map(Integer::valueOf).toList());
+        }
+
+        Extent moved(final int from, final int to, final long reservedIn) {
+            return new Extent(
+                    reservedIn, segmentBytes, chunks.stream().map(chunk -> chunk == from ? to : chunk).toList());
         }
 
         private String line() {
@@ -45,6 +52,19 @@ final class ExtentTable {
 
     int size() {
         return extents.size();
+    }
+
+    /** Null where there is none. */
+    @Nullable
+    Extent extent(final long id) {
+        return id < extents.size() ? extents.get((int) id) : null;
+    }
+
+    long[] extentsOn(final int chunk) {
+        return IntStream.range(0, extents.size())
+                .filter(id -> extents.get(id).chunks.contains(chunk))
+                .asLongStream()
+                .toArray();
     }
 
     /** A bit for each number of replicas that an extent has. */
@@ -67,6 +87,16 @@ final class ExtentTable {
             save();
         } catch (final IOException notSaved) {
             extents.removeAll(granted);
+            throw notSaved;
+        }
+    }
+
+    void replace(final long id, final Extent changed) throws IOException {
+        final Extent before = extents.set((int) id, changed);
+        try {
+            save();
+        } catch (final IOException notSaved) {
+            extents.set((int) id, before);
             throw notSaved;
         }
     }

@@ -14,10 +14,12 @@ import io.stowage.server.StandaloneServer;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -119,7 +121,7 @@ class ExamplesTest {
             // when: it starts again, and shall have fewer
             first.destroy();
             first.waitFor();
-            startExtentManager(2);
+            final Process second = startExtentManager(2);
 
             // then: it knows what it had
             await("two extents are left", () -> areReported(operator, 2));
@@ -128,7 +130,35 @@ class ExamplesTest {
                     .contains("dropped an extent, 2 left")
                     .doesNotContain("got ");
             assertThat(output("daemon-1")).contains(" is HEALTHY").doesNotContain("Exception");
+
+            // when: it shall have many, and then a fourth chunk joins
+            second.destroy();
+            second.waitFor();
+            startExtentManager(40);
+            await("forty extents are reported", () -> areReported(operator, 40));
+            operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0).orThrow();
+            operator.configure(ConfigKey.BALANCE_START_PPM, 0).orThrow();
+            operator.configure(ConfigKey.BALANCE_PERIOD_MS, 200).orThrow();
+            startDaemon(4, writeSecret(Role.CHUNK));
+
+            // then: each has about 30 segments, for the server as in the table
+            await("it is even", () -> isEven(operator.space()));
+            assertThat(output("manager-40")).contains(" to 4\n").doesNotContain("Exception");
         }
+    }
+
+    private boolean isEven(final List<SpaceRow> rows) {
+        final List<String> table;
+        try {
+            table = List.of(Files.readString(directory.resolve("extents")).split("\\s+"));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return rows.size() == 4
+                && rows.stream().allMatch(row -> {
+                    final int segments = Collections.frequency(table, String.valueOf(row.chunk()));
+                    return Math.abs(segments - 30) <= 3 && row.allocated() == segments * EXTENT_BYTES;
+                });
     }
 
     @Test
@@ -257,7 +287,7 @@ class ExamplesTest {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 final StringBuilder said = new StringBuilder();
-                for (final String name : new String[] {"daemon-1", "manager-5", "manager-2"}) {
+                for (final String name : new String[] {"daemon-1", "manager-5", "manager-2", "manager-40"}) {
                     said.append(Files.exists(directory.resolve(name)) ? name + ": " + output(name) : "");
                 }
                 throw new AssertionError("waited in vain until " + what + "\n" + said);

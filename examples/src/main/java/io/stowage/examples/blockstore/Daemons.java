@@ -21,6 +21,9 @@ import java.util.concurrent.TimeUnit;
 final class Daemons implements Disks {
     private static final long TIMEOUT_SECONDS = 5;
 
+    /** The least time that a copy holds its slots, {@code -DcopyMs}: leaves slow disks time for the volumes. */
+    private static final long COPY_MS = Long.getLong("copyMs", 0);
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int manager;
@@ -55,13 +58,16 @@ final class Daemons implements Disks {
 
     @Override
     public CompletableFuture<Long> copy(final Copy copy) {
+        final CompletableFuture<Boolean> paced =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, COPY_MS, TimeUnit.MILLISECONDS);
         return read(copy.sources().getFirst(), copy.extent(), 0, Volume.EXTENT_BYTES)
                 .thenCompose(source -> {
                     final long generation =
                             source.headers().firstValueAsLong("Generation").orElseThrow();
                     return write(copy.destination(), copy.extent().withGeneration(0), 0, source.body(), generation)
                             .thenApply(_ -> generation);
-                });
+                })
+                .thenCombine(paced, (generation, _) -> generation);
     }
 
     @Override

@@ -41,13 +41,14 @@ public final class StorageDaemon {
         files = new SegmentFiles(directory);
         capacityBytes = Volume.parseSize(args[3]);
         final int port = Integer.parseInt(args[6]);
+        final String rack = args.length > 7 ? args[7] : "rack-1";
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(new SessionContext()
                         .channel(args[0])
                         .secretsFile(Path.of(args[1]))
                         .incarnation(System.currentTimeMillis())
                         .errorHandler(error -> System.err.println(error.getMessage())))
-                .registration(new ChunkRegistration(args[4], args[5], "zone-1", "rack-1", "", port, "", 0, 0))
+                .registration(new ChunkRegistration(args[4], args[5], "zone-1", rack, "", port, "", 0, 0))
                 .directory(directory)
                 .probe(this::measure));
         chunk = client.chunk();
@@ -57,8 +58,8 @@ public final class StorageDaemon {
 
     /** Runs until it is killed, or the server has no more use for it. */
     public static void main(final String... args) throws InterruptedException {
-        if (args.length != 7) {
-            System.err.println("usage: StorageDaemon datagram:HOST:5708 SECRETS DIRECTORY SIZE NODE IP PORT");
+        if (args.length != 7 && args.length != 8) {
+            System.err.println("usage: StorageDaemon datagram:HOST:5708 SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
             System.exit(2);
         }
         try {
