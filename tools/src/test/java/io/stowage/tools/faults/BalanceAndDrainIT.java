@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +41,9 @@ class BalanceAndDrainIT {
     private Path scratch;
 
     private final CountDownLatch end = new CountDownLatch(1);
-    private final List<String> wrongRanges = new ArrayList<>();
+
+    /** A run is long, so it tells all that is wrong. */
+    private final SoftAssertions softly = new SoftAssertions();
 
     /** The chunks of each extent, as far as the volume service's table was read. */
     private final Map<String, List<String>> table = new HashMap<>();
@@ -73,7 +76,8 @@ class BalanceAndDrainIT {
                 thin.requireAsWritten();
             }
             store.requireSameReplicas();
-            assertThat(wrongRanges).isEmpty();
+            System.out.println("the data is right to the byte, on all replicas");
+            softly.assertAll();
             fleet.stop();
         }
     }
@@ -112,14 +116,15 @@ class BalanceAndDrainIT {
         try (BlockingOperator operator = operator(fleet, clients)) {
             assertThat(watchBalance(operator, forecasts)).as("progress after the election").isLessThan(100);
             store.await(() -> watchBalance(operator, forecasts) == 100 ? "" : operator.moves().balance().toString());
-            wrongRanges.addAll(forecasts.end());
+            softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
         }
         fleet.start(leader);
         store.awaitOrder();
         final List<String> moves = newMoves();
         System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have " + segments(store));
-        assertThat(moves).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(DUE * 105 / 100);
-        assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
+        // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two too many for that.
+        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
+        softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
     }
 
     /** Gives the progress in percent; 100 only when it has ended. */
@@ -152,7 +157,7 @@ class BalanceAndDrainIT {
                 }
                 return "";
             });
-            wrongRanges.addAll(forecasts.end());
+            softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
         }
         for (int i = 0; i < leaving.size(); i++) {
             store.daemons.removeFirst().kill();
@@ -160,7 +165,7 @@ class BalanceAndDrainIT {
         store.awaitOrder();
         final List<String> moves = newMoves();
         System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have " + segments(store));
-        assertThat(moves).doesNotHaveDuplicates().hasSize(due);
+        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeBetween(due, due + 2 * BlockStore.DISKS);
     }
 
     private static BlockingOperator operator(final MemberFleet fleet, final FaultClients clients) {

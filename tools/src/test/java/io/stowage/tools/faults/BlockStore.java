@@ -49,11 +49,13 @@ final class BlockStore implements AutoCloseable {
     static final class Daemon {
         final Path directory;
         private final int number;
+        private final String rack;
         private ServerProcess process;
 
-        private Daemon(final Path directory, final int number, final ServerProcess process) {
+        private Daemon(final Path directory, final int number, final String rack, final ServerProcess process) {
             this.directory = directory;
             this.number = number;
+            this.rack = rack;
             this.process = process;
         }
 
@@ -93,6 +95,7 @@ final class BlockStore implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private ServerProcess volumes;
     private int nodes;
+    private long copyMs;
 
     /** The server's directory is one that {@code stowage init} has written. */
     BlockStore(
@@ -134,12 +137,16 @@ final class BlockStore implements AutoCloseable {
     // ----------------------------------------------------------------------------------------------------
 
     void addNode() {
+        addNode("rack-1");
+    }
+
+    void addNode(final String rack) {
         final Path directory = root.resolve("disk" + ++nodes);
-        daemons.add(new Daemon(directory, nodes, startDaemon(directory, nodes)));
+        daemons.add(new Daemon(directory, nodes, rack, startDaemon(directory, nodes, rack)));
     }
 
     void restart(final Daemon daemon) {
-        daemon.process = startDaemon(daemon.directory, daemon.number);
+        daemon.process = startDaemon(daemon.directory, daemon.number, daemon.rack);
     }
 
     void killVolumeService() {
@@ -150,7 +157,15 @@ final class BlockStore implements AutoCloseable {
         volumes = startVolumeService();
     }
 
-    private ServerProcess startDaemon(final Path directory, final int number) {
+    /** Starts the volume service anew, with copies that take so long at least. */
+    void paceCopies(final long ms) {
+        copyMs = ms;
+        volumes.terminate();
+        volumes.awaitExit();
+        restartVolumeService();
+    }
+
+    private ServerProcess startDaemon(final Path directory, final int number, final String rack) {
         final String ip = "127.0." + (1 + number / 200) + "." + (1 + number % 200);
         return start(
                 "StorageDaemon",
@@ -160,7 +175,8 @@ final class BlockStore implements AutoCloseable {
                 diskSize,
                 "node" + number,
                 ip,
-                String.valueOf(port + 3));
+                String.valueOf(port + 3),
+ rack);
     }
 
     private ServerProcess startVolumeService() {
@@ -178,7 +194,7 @@ final class BlockStore implements AutoCloseable {
     private ServerProcess start(final String main, final String... args) {
         for (int tries = 1; ; tries++) {
             final ServerProcess process = ServerProcess.start(
-                    List.of(), List.of("-XX:-AutoCreateSharedArchive"), Program.present(), PACKAGE + main, args);
+                    List.of(), List.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs), Program.present(), PACKAGE + main, args);
             try {
                 process.await(main.equals("VolumeService") ? "serves nbd" : " serves /");
                 return process;
