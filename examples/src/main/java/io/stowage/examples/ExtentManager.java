@@ -175,7 +175,10 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         return Reposition.move(THICK, chunk)
                 .segmentBytes(extent.segmentBytes())
                 .redundancyLeft(REPLICAS - 1)
-                .sources(extent.chunks().stream().mapToInt(Integer::intValue).filter(other -> other != chunk).toArray())
+                .sources(extent.chunks().stream()
+                        .mapToInt(Integer::intValue)
+                        .filter(other -> other != chunk)
+                        .toArray())
                 .attach(new Move(id, extent, chunk));
     }
 

@@ -35,7 +35,9 @@ final class ExtentTable {
 
         Extent moved(final int from, final int to, final long reservedIn) {
             return new Extent(
-                    reservedIn, segmentBytes, chunks.stream().map(chunk -> chunk == from ? to : chunk).toList());
+                    reservedIn,
+                    segmentBytes,
+                    chunks.stream().map(chunk -> chunk == from ? to : chunk).toList());
         }
 
         private String line() {

@@ -112,17 +112,24 @@ class BalanceAndDrainIT {
         fleet.process(leader).kill();
         final long killedAtMs = forecasts.nowMs();
         fleet.awaitLeaderOtherThan(leader);
-        System.out.println("the leader was killed at " + killedAtMs + " ms, another led at " + forecasts.nowMs() + " ms");
+        System.out.println(
+                "the leader was killed at " + killedAtMs + " ms, another led at " + forecasts.nowMs() + " ms");
         try (BlockingOperator operator = operator(fleet, clients)) {
-            assertThat(watchBalance(operator, forecasts)).as("progress after the election").isLessThan(100);
-            store.await(() -> watchBalance(operator, forecasts) == 100 ? "" : operator.moves().balance().toString());
+            assertThat(watchBalance(operator, forecasts))
+                    .as("progress after the election")
+                    .isLessThan(100);
+            store.await(() -> watchBalance(operator, forecasts) == 100
+                    ? ""
+                    : operator.moves().balance().toString());
             softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
         }
         fleet.start(leader);
         store.awaitOrder();
         final List<String> moves = newMoves();
-        System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have " + segments(store));
-        // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two too many for that.
+        System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have "
+                + segments(store));
+        // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two
+        // too many for that.
         softly.assertThat(moves).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
         softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
     }
@@ -141,17 +148,24 @@ class BalanceAndDrainIT {
     }
 
     private void drain(final MemberFleet fleet, final FaultClients clients, final BlockStore store) throws IOException {
-        final List<Integer> leaving = store.daemons.stream().limit(3).map(BlockStore.Daemon::chunk).toList();
-        final int due = segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
+        final List<Integer> leaving =
+                store.daemons.stream().limit(3).map(BlockStore.Daemon::chunk).toList();
+        final int due =
+                segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
         try (BlockingOperator operator = operator(fleet, clients)) {
             assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
-            leaving.forEach(chunk -> operator.command(() -> operator.client().removeChunk(chunk)).orThrow());
+            leaving.forEach(chunk ->
+                    operator.command(() -> operator.client().removeChunk(chunk)).orThrow());
             store.await(() -> {
                 final long askedAtMs = forecasts.nowMs();
                 for (final DrainRow row : operator.moves().drain(List.of())) {
                     if (row.leftBytes() > 0) {
-                        forecasts.add(askedAtMs, 100 - 100 * row.leftBytes() / row.startBytes(), row.soonestMs(), row.latestMs());
+                        forecasts.add(
+                                askedAtMs,
+                                100 - 100 * row.leftBytes() / row.startBytes(),
+                                row.soonestMs(),
+                                row.latestMs());
                         return row.toString();
                     }
                 }
@@ -164,7 +178,8 @@ class BalanceAndDrainIT {
         }
         store.awaitOrder();
         final List<String> moves = newMoves();
-        System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have " + segments(store));
+        System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have "
+                + segments(store));
         softly.assertThat(moves).doesNotHaveDuplicates().hasSizeBetween(due, due + 2 * BlockStore.DISKS);
     }
 
@@ -173,7 +188,9 @@ class BalanceAndDrainIT {
     }
 
     private static List<Integer> segments(final BlockStore store) {
-        return store.daemons.stream().map(daemon -> daemon.files("thin", "thick").size()).toList();
+        return store.daemons.stream()
+                .map(daemon -> daemon.files("thin", "thick").size())
+                .toList();
     }
 
     /** Extent and index of each segment that has changed its chunk since the last call. The table's file has a line for each change. */
@@ -181,7 +198,8 @@ class BalanceAndDrainIT {
         final List<String> lines = Files.readAllLines(scratch.resolve("table"));
         final List<String> moves = new ArrayList<>();
         for (; linesRead < lines.size(); linesRead++) {
-            final List<String> words = List.of(lines.get(linesRead).replace("-", "").split(" ", -1));
+            final List<String> words =
+                    List.of(lines.get(linesRead).replace("-", "").split(" ", -1));
             if (words.getFirst().equals("extent")) {
                 final List<String> chunks = words.subList(4, words.size());
                 final List<String> before = table.put(words.get(1), chunks);

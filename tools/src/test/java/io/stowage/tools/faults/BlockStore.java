@@ -176,7 +176,7 @@ final class BlockStore implements AutoCloseable {
                 "node" + number,
                 ip,
                 String.valueOf(port + 3),
- rack);
+                rack);
     }
 
     private ServerProcess startVolumeService() {
@@ -194,7 +194,11 @@ final class BlockStore implements AutoCloseable {
     private ServerProcess start(final String main, final String... args) {
         for (int tries = 1; ; tries++) {
             final ServerProcess process = ServerProcess.start(
-                    List.of(), List.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs), Program.present(), PACKAGE + main, args);
+                    List.of(),
+                    List.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs),
+                    Program.present(),
+                    PACKAGE + main,
+                    args);
             try {
                 process.await(main.equals("VolumeService") ? "serves nbd" : " serves /");
                 return process;

@@ -30,14 +30,16 @@ final class Forecasts {
     void add(final long askedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
         lastRunningMs = askedAtMs;
         if (percent >= FROM_PERCENT) {
-            shown.add(new Forecast(askedAtMs, percent, askedAtMs + soonestInMs, latestInMs == 0 ? -1 : nowMs() + latestInMs));
+            shown.add(new Forecast(
+                    askedAtMs, percent, askedAtMs + soonestInMs, latestInMs == 0 ? -1 : nowMs() + latestInMs));
         }
     }
 
     /** An answer has just come that it has ended, so it did since the question before. Prints a range for each tenth, and gives those that were wrong. */
     List<String> end() {
         final long endMs = nowMs();
-        final List<Forecast> ranges = shown.stream().filter(each -> each.latestMs >= 0).toList();
+        final List<Forecast> ranges =
+                shown.stream().filter(each -> each.latestMs >= 0).toList();
         assertThat(ranges).as("ranges shown of the %s", what).hasSizeGreaterThan(10);
         long tenth = 0;
         for (final Forecast each : ranges) {
@@ -53,7 +55,11 @@ final class Forecasts {
         System.out.printf(
                 Locale.ROOT,
                 "%s ended at %.1f s: inside %d of %d ranges; %d answers had none%n",
-                what, endMs / 1e3, ranges.size() - wrong.size(), ranges.size(), shown.size() - ranges.size());
+                what,
+                endMs / 1e3,
+                ranges.size() - wrong.size(),
+                ranges.size(),
+                shown.size() - ranges.size());
         return wrong;
     }
 
@@ -61,6 +67,10 @@ final class Forecasts {
         return String.format(
                 Locale.ROOT,
                 "%s at %.1f s, %d %%: ends between %.1f and %.1f s",
-                what, each.atMs / 1e3, each.percent, each.soonestMs / 1e3, each.latestMs / 1e3);
+                what,
+                each.atMs / 1e3,
+                each.percent,
+                each.soonestMs / 1e3,
+                each.latestMs / 1e3);
     }
 }
