@@ -57,6 +57,44 @@ class BalanceTest {
     }
 
     @Test
+    void shouldFillNoChunkBeyondItsTargetWhileAnotherIsShort() {
+        fleet.chunks(76, "a", "b", "c", "d");
+        fleet.chunks(0, "e");
+        fleet.chunks(60, "f");
+        fleet.report();
+        fleet.period();
+
+        // The last chunk lacks two thirds of a segment.
+        assertThat(fleet.balance(1, 5).reason()).isEqualTo(Reason.SIBLINGS_IN_THE_WAY);
+    }
+
+    @Test
+    void shouldShareOutMoreWhereSiblingsWereInTheWayAndGrantNoMore() {
+        rackJoins();
+        fleet.period();
+        fleet.balance(1, 5);
+
+        assertThat(fleet.period()).containsEntry(1, 17L).containsEntry(2, 15L);
+        for (int i = 0; i < 15; i++) {
+            fleet.moved(1, fleet.balance(1).destination());
+        }
+        assertThat(fleet.balance(1).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
+    }
+
+    @Test
+    void shouldPassOnTheLastSurplusWhoseExtentsAreInTheLargeRackAlready() {
+        fleet.setConfig(ConfigKey.BALANCE_START_PPM, 10_000);
+        fleet.chunk("z", "a", 1_000, 615);
+        fleet.chunk("z", "b", 1_000, 601);
+        fleet.chunk("z", "c", 1_000, 602);
+        IntStream.range(0, 3).forEach(i -> fleet.chunk("z", "large", 1_000, 294));
+        fleet.report();
+        fleet.period();
+
+        assertThat(fleet.balance(1, 2, 4).destination()).isEqualTo(3);
+    }
+
+    @Test
     void shouldCountMovesThatAreNotReportedAndForgetThoseThatNeverAre() {
         rackJoins();
         fleet.period();

@@ -25,6 +25,9 @@ import java.util.function.IntPredicate;
  * or new data need no case of their own. Targets are written also while nothing is balanced: a drain fills the chunks that are below them.
  */
 public final class BalancePlanner {
+    /** Keeps a product with the largest extent size within a long. */
+    private static final long MOST_REFUSALS = 1 << 20;
+
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final SteeringTable steering;
@@ -123,7 +126,7 @@ public final class BalancePlanner {
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
         final double moversShare = moves ? rules.moversShare(nowMs) : 0;
         for (int position = targets.start(); position < targets.end(); position++) {
-            write(position, tier, moversShare);
+            write(position, tier, moves, moversShare);
         }
         steering.set(Field.HAS_MOVES, moves || steering.is(Field.HAS_MOVES));
         index.emptiest().close();
@@ -151,7 +154,15 @@ public final class BalancePlanner {
         }
     }
 
-    private void write(final int position, final int tier, final double moversShare) {
+    /**
+     * An extent manager with few segments on a chunk has no other to try when one is refused, and its share is lost. So more is shared out than should leave, the more
+     * often that was so in this run. What leaves is still bounded, by {@code OUT_LEFT}.
+     */
+    private long spareBytes(final int chunk) {
+        return Math.min(MOST_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
+    }
+
+    private void write(final int position, final int tier, final boolean moves, final double moversShare) {
         final int chunk = targets.chunk(position);
         final long sparsePpm = loads.sparsePpm(chunk, tier);
         final long holdings = (long) (loads.reported(chunk, tier) * moversShare);
@@ -160,10 +171,11 @@ public final class BalancePlanner {
                 : 0;
         final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
         final long out = Math.clamp((long) nominal, 0, holdings);
-        plan.set(chunk, tier, OfTier.TARGET, targets.takesPart(position) ? targets.target(position) : 0);
+        final long target = targets.takesPart(position) ? targets.target(position) : 0;
+        plan.set(chunk, tier, OfTier.TARGET, moves ? imbalance.gainsBelow(target) : target);
         plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
         plan.set(chunk, tier, OfTier.THIN_SPARSE_PPM, targets.thinSparsePpm());
-        plan.set(chunk, tier, OfTier.OUT, out);
+        plan.set(chunk, tier, OfTier.OUT, out == 0 ? 0 : Math.min(holdings, out + spareBytes(chunk)));
         plan.set(chunk, tier, OfTier.OUT_LEFT, out);
         plan.set(chunk, tier, OfTier.HOLDINGS, holdings);
         plan.set(chunk, tier, OfTier.WALKED, 0);

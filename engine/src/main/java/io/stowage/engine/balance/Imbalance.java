@@ -39,6 +39,7 @@ public final class Imbalance {
     private long offPpm;
     private boolean isUneven;
     private boolean isEven;
+    private boolean isAnyShort;
 
     public Imbalance(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
@@ -61,6 +62,7 @@ public final class Imbalance {
         emptiestAfterPpm = Math.min(emptiestAfterPpm, fullestAfterPpm);
         isUneven = false;
         isEven = true;
+        isAnyShort = false;
         for (int position = targets.start(); position < targets.end(); position++) {
             if (targets.takesPart(position)) {
                 judge(targets, position);
@@ -104,6 +106,7 @@ public final class Imbalance {
         if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
             isEven = false;
+            isAnyShort |= over < 0;
             isUneven |= off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
         }
     }
@@ -116,6 +119,17 @@ public final class Imbalance {
     /** Whether all are so near that balance ends. */
     boolean isEven() {
         return isEven;
+    }
+
+    /** The load below which a chunk with this target gains another segment. As a rule that is the target, which the last segment then passes. */
+    long gainsBelow(final long target) {
+        final long endPpm = config.value(Setting.BALANCE_END_PPM);
+        if (bound > 0 && surplus <= ConfigTable.share(held, endPpm)) {
+            // A bound domain lacks the last few extents, and the chunks with a surplus may have none of these. Others take that surplus, and pass on what they can.
+            return target + ConfigTable.share(target, endPpm);
+        }
+        // What many chunks took beyond their targets would be missing at the one that is filled last, and would have to move again.
+        return isAnyShort && toGo == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
     }
 
     /** Whether a segment could move now, by the states of the chunks. */
@@ -141,8 +155,11 @@ public final class Imbalance {
     /** Copies that this chunk makes one after the other, with all its slots for moves in use; 0 where it has none. */
     public long rounds() {
         final int share = FreeSlots.moveShare(config);
-        final long segmentBytes = segments == 0 ? config.value(Setting.EXTENT_BYTES) : Math.max(1, held / segments);
-        return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiest(), segmentBytes), share);
+        return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiest(), segmentBytes()), share);
+    }
+
+    private long segmentBytes() {
+        return segments == 0 ? config.value(Setting.EXTENT_BYTES) : Math.max(1, held / segments);
     }
 
     public int boundChunks() {

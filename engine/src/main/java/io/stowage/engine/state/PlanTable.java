@@ -28,7 +28,7 @@ public final class PlanTable extends RowTable {
 
     /** Times are milliseconds of the clock without Stowage's own pauses. */
     public enum OfTier {
-        /** The {@link ChunkLoads load} that it should have; it gains nothing by balance beyond that. */
+        /** The {@link ChunkLoads load} below which it gains by moves: its target, or near that. */
         TARGET,
         /** Of its segments, the share of nominal bytes that is not stored, parts per million. */
         SPARSE_PPM,
@@ -38,9 +38,9 @@ public final class PlanTable extends RowTable {
         LEAVING,
         /** The same of older ones, which are forgotten next: they have failed. */
         LEAVING_AGED,
-        /** Nominal bytes that should leave by this plan. */
+        /** Nominal bytes that this plan shares out among the extent managers. */
         OUT,
-        /** What of these has not been granted. */
+        /** Nominal bytes that should leave by this plan, and have not been granted. */
         OUT_LEFT,
         /** Nominal bytes of the extent managers among which these are shared. */
         HOLDINGS,
