@@ -38,9 +38,6 @@ final class DrainQueries {
     private static final int RACK = TopologyOrder.RACK + 1;
     private static final int ZONE = TopologyOrder.ZONE + 1;
 
-    /** Extent managers report each minute, unless they are told otherwise, and the last segment may show only then. */
-    private static final long REPORT_MS = 60_000;
-
     private final Replies replies;
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -206,7 +203,7 @@ final class DrainQueries {
                 }
             }
         }
-        time.find(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), REPORT_MS);
+        time.find(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
         row.leftBytes(leftBytes)
                 .startBytes(startBytes)
                 .storedBytes(storedBytes)
