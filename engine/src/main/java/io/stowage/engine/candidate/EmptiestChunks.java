@@ -51,10 +51,25 @@ public final class EmptiestChunks {
             isOpen = true;
             tree.clear();
             for (int position = 0; position < order.count(); position++) {
-                follow(order.chunk(position));
+                collect(position);
+            }
+            for (int plane = 0; plane < SpaceClass.TIERS * PLANES; plane++) {
+                tree.raise(plane, order.count());
             }
         }
         return tree;
+    }
+
+    private void collect(final int position) {
+        final int chunk = order.chunk(position);
+        for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
+            if (space.capacity(chunk, tier) > 0) {
+                final long load = loads.of(chunk, tier);
+                for (int plane = tier * PLANES; plane < (tier + 1) * PLANES; plane++) {
+                    tree.collect(plane, position, valueOf(plane, chunk, load));
+                }
+            }
+        }
     }
 
     /** The order, the targets or the weights have changed. */
