@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
             EnduranceCommand.class,
             PlacementCommand.class,
             RecoverCommand.class,
+            RebalanceCommand.class,
             NetworkCommand.class,
             JournalCommand.class,
             ReplayCommand.class,
@@ -35,6 +36,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
+                "which benchmark? There are 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
     }
 }

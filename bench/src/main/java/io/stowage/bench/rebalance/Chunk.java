@@ -1,0 +1,30 @@
+package io.stowage.bench.rebalance;
+
+/** A chunk as it truly is. Its id in the engine is its index plus one. */
+final class Chunk {
+    final int index;
+    final int node;
+    final int rack;
+    final long capacityBytes;
+    long storedBytes;
+    int segments;
+    boolean leaves;
+    double slowness = 1;
+    long silentUntilMs;
+    long fence = -1;
+
+    Chunk(final int index, final int node, final int rack, final long capacityBytes) {
+        this.index = index;
+        this.node = node;
+        this.rack = rack;
+        this.capacityBytes = capacityBytes;
+    }
+
+    int id() {
+        return index + 1;
+    }
+
+    double fill() {
+        return (double) storedBytes / capacityBytes;
+    }
+}

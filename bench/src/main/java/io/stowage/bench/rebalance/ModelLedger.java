@@ -1,0 +1,105 @@
+package io.stowage.bench.rebalance;
+
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.local.Sender;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.bench.rebalance.Extent.Segment;
+import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.bench.rebalance.Scenario.Trait;
+
+/**
+ * What a model extent manager tells of its space: a report each minute, and a delta at the end of each copy. As with the SDK, the source shrinks at once, and the
+ * destination stays reserved until a report has told of it.
+ */
+final class ModelLedger {
+    private static final long REPORT_MS = 60_000;
+
+    private final ModelCluster cluster;
+    private final LocalEngine local;
+    private final int owner;
+    private final Sender sender;
+    private final long segmentBytes;
+    private final int[] receiving;
+    private long version;
+    private boolean isLate;
+
+    /** Sends the first report. */
+    ModelLedger(final ModelCluster cluster, final int owner, final Sender sender) {
+        this.cluster = cluster;
+        this.owner = owner;
+        this.sender = sender;
+        local = cluster.local;
+        segmentBytes = cluster.scenario.shape().segmentBytes();
+        receiving = new int[cluster.truth.chunks.size()];
+        report();
+    }
+
+    void start() {
+        isLate = cluster.scenario.has(Trait.LATE);
+        cluster.clock.every(REPORT_MS, cluster.random.nextLong(REPORT_MS), this::report);
+    }
+
+    long version() {
+        return version;
+    }
+
+    void began(final Chunk destination) {
+        receiving[destination.index]++;
+    }
+
+    /** A copy has ended that was granted under a space version. */
+    void ended(final Segment segment, final Chunk destination, final long grantedUnder) {
+        final Chunk source = segment.chunk;
+        final long current = version;
+        final boolean isSourceReported = segment.version < current;
+        final boolean isDestinationReported = grantedUnder < current;
+        receiving[destination.index]--;
+        cluster.truth.move(segment, destination);
+        segment.version = grantedUnder;
+        if (!cluster.scenario.has(Trait.NO_DELTAS)) {
+            send(() -> {
+                final SpaceRowsWriter delta = local.delta(sender, current);
+                if (isSourceReported) {
+                    delta.row(source.id(), cluster.spaceClass, -1, -segmentBytes, 0, 0);
+                }
+                if (isDestinationReported) {
+                    delta.row(destination.id(), cluster.spaceClass, 1, segmentBytes, -1, -segmentBytes);
+                }
+                local.require(local.submit(delta.encodedLength()));
+            });
+        }
+    }
+
+    private void report() {
+        final long reported = ++version;
+        final int[] rx = receiving.clone();
+        final int[] held = cluster.truth.counts(owner);
+        send(() -> {
+            local.require(local.reportBegin(sender, reported));
+            final SpaceRowsWriter rows = local.reportRows(sender, reported);
+            long checksum = 0;
+            int count = 0;
+            for (int i = 0; i < held.length; i++) {
+                if (held[i] + rx[i] > 0) {
+                    checksum += rows.row(i + 1, cluster.spaceClass, held[i], held[i] * segmentBytes, rx[i], rx[i] * segmentBytes);
+                    count++;
+                }
+            }
+            local.require(local.submit(rows.encodedLength()));
+            local.require(local.submit(local.begin(new ReportSpaceEndEncoder(), sender)
+                    .version(reported)
+                    .checksum(checksum)
+                    .rowCount(count)
+                    .widths(1L << cluster.scenario.shape().width())
+                    .encodedLength()));
+        });
+    }
+
+    private void send(final Runnable message) {
+        if (isLate) {
+            cluster.clock.after(ModelCluster.PERIOD_MS, message);
+        } else {
+            message.run();
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.stowage.bench.rebalance;
+
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.bench.fleet.Sessions;
+import io.stowage.engine.local.Sender;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.engine.local.LocalEngine;
+import java.util.stream.IntStream;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.codecs.EndRepositionsEncoder;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.BooleanType;
+import io.stowage.bench.fleet.BenchFleet;
+import java.util.Arrays;
+import com.sun.management.ThreadMXBean;
+import io.stowage.bench.output.Numbers;
+import io.stowage.bench.rebalance.RebalanceReport.Cost;
+import io.stowage.engine.Limits;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.ReportSpaceEndEncoder;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+
+/** The processor time and the garbage of planning periods, in a cluster where every extent manager has segments on every chunk. */
+final class PlanningCost implements AutoCloseable {
+    private static final int MANAGERS = 64;
+    private static final long PERIOD_MS = 1_000;
+    private static final int MOVES = 1_000;
+
+    /** Of each extent manager in a period, as by default. */
+    private static final int HEARTBEATS = 60;
+
+    /** Per TiB of a chunk and extent manager: half of the capacity. */
+    private static final int SEGMENTS = 32;
+
+    /** What the floor reads for each row, in longs: a line of the cache. */
+    private static final int ROW_LONGS = 8;
+
+    private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private final FleetShape shape;
+    private final LocalEngine local;
+    private final List<Sender> managers = IntStream.rangeClosed(1, MANAGERS).mapToObj(Sessions::extentManager).toList();
+    private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
+    private final EndRepositionsEncoder end = new EndRepositionsEncoder();
+    private final LocalEngine.Observer deaf = new LocalEngine.Observer() {};
+    private final long[] floorRows;
+    private final int filled;
+    private int nextSource;
+
+    private record Period(long planNs, long walksNs, long indexNs, long longestNs, long moveNs, long floorNs, long garbageBytes) {}
+
+    /** While balancing, the last hundredth of the chunks is empty, so that all others have something to give. */
+    private PlanningCost(final int chunks, final boolean isBalancing) {
+        shape = new FleetShape(chunks);
+        filled = isBalancing ? chunks - chunks / 100 : chunks;
+        floorRows = new long[chunks * MANAGERS * ROW_LONGS];
+        Arrays.fill(floorRows, 1);
+        local = BenchFleet.start(new Limits(chunks, chunks, 4, chunks, MANAGERS, chunks * MANAGERS, chunks, chunks * MANAGERS));
+        final BenchFleet fleet = new BenchFleet(local);
+        fleet.build(shape, 0);
+        fleet.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
+        fleet.configure(ConfigKey.BALANCE_PERIOD_MS, PERIOD_MS);
+        managers.forEach(this::report);
+    }
+
+    static Cost of(final int chunks, final boolean isBalancing, final int periods) {
+        try (PlanningCost cost = new PlanningCost(chunks, isBalancing)) {
+            // The first half warms up.
+            final List<Period> all = IntStream.range(0, 2 * periods).mapToObj(cost::period).toList().subList(periods, 2 * periods);
+            return new Cost(
+                    isBalancing ? "balancing" : "idle",
+                    chunks,
+                    MANAGERS,
+                    Numbers.median(all, each -> (double) (each.planNs + each.walksNs + each.indexNs)) / 1e6,
+                    Numbers.median(all, Period::planNs) / 1e6,
+                    Numbers.median(all, Period::walksNs) / 1e6,
+                    Numbers.median(all, Period::indexNs) / 1e6,
+                    Numbers.median(all, Period::longestNs) / 1e6,
+                    Numbers.median(all, Period::floorNs) / 1e6,
+                    Numbers.median(all, Period::moveNs) / 1e3,
+                    (long) Numbers.median(all, Period::garbageBytes));
+        }
+    }
+
+    private void report(final Sender manager) {
+        local.require(local.connectEm(manager));
+        local.require(local.reportBegin(manager, 1));
+        final SpaceRowsWriter rows = local.reportRows(manager, 1);
+        long checksum = 0;
+        for (int i = 0; i < filled; i++) {
+            final long segments = SEGMENTS * shape.capacityBytes(i) / FleetShape.UNIT_BYTES;
+            checksum += rows.row(i + 1, BenchFleet.THICK, segments, segments * Shape.EXTENT_BYTES, 0, 0);
+        }
+        local.require(local.submit(rows.encodedLength()));
+        local.require(local.submit(local.begin(new ReportSpaceEndEncoder(), manager)
+                .version(1)
+                .checksum(checksum)
+                .rowCount(filled)
+                .widths(1L << Shape.REPLICAS)
+                .encodedLength()));
+    }
+
+    private Period period(final int number) {
+        final long garbageBefore = threads.getCurrentThreadAllocatedBytes();
+        final long startNs = threads.getCurrentThreadCpuTime();
+        local.tick(PERIOD_MS);
+        final long planNs = threads.getCurrentThreadCpuTime() - startNs;
+        long longestNs = planNs;
+        long walksNs = 0;
+        // The first heartbeats are the longest. The others are timed together, for a look at this clock costs more than one of them.
+        for (int i = 0; i < MANAGERS; i++) {
+            final long ns = beat(i, 1);
+            longestNs = Math.max(longestNs, ns);
+            walksNs += ns;
+        }
+        walksNs += beat(0, (HEARTBEATS - 1) * MANAGERS);
+        // The first period only tells the engine that there are extent managers which take moves.
+        final boolean moves = filled < shape.chunks() && number > 0;
+        final long indexNs = moves ? move(1) : 0;
+        final long moveNs = moves ? move(Math.min(MOVES, filled / 10)) : 0;
+        final long garbageBytes = threads.getCurrentThreadAllocatedBytes() - garbageBefore;
+        return new Period(planNs, walksNs, indexNs, Math.max(longestNs, indexNs), moveNs, floor(), garbageBytes);
+    }
+
+    private long beat(final int first, final int count) {
+        final long startNs = threads.getCurrentThreadCpuTime();
+        for (int i = first; i < first + count; i++) {
+            local.begin(heartbeat, managers.get(i % MANAGERS)).takesMoves(BooleanType.TRUE).quotasCount(0);
+            heartbeat.unusableCount(0);
+            local.submit(heartbeat.encodedLength(), deaf);
+        }
+        return threads.getCurrentThreadCpuTime() - startNs;
+    }
+
+    /** The mean time of moves that are asked for, granted and ended. */
+    private long move(final int count) {
+        final Sender manager = managers.getFirst();
+        final long startNs = threads.getCurrentThreadCpuTime();
+        for (int i = 0; i < count; i++) {
+            nextSource = (nextSource + 1) % filled;
+            final ReserveForRepositionWriter request = local.reposition(manager, 1, RepositionKind.MIGRATE);
+            request.takeSlots();
+            request.item(BenchFleet.THICK, nextSource + 1).replicas((short) Shape.REPLICAS).forBalance(BooleanType.TRUE);
+            request.source((nextSource + 1) % filled + 1);
+            request.source((nextSource + 2) % filled + 1);
+            local.submit(request.encodedLength());
+            final ReserveForRepositionReplyDecoder.ItemsDecoder item = local.repositioned().items().next();
+            // In a small cluster, the few empty chunks may all be in the racks of siblings.
+            local.require(item.reason() == Reason.SIBLINGS_IN_THE_WAY ? ResultCode.OK : item.result());
+            final long number = item.reposition();
+            local.begin(end, manager).endedCount(1).next().first(number).last(number);
+            local.submit(end.encodedLength(), deaf);
+        }
+        return (threads.getCurrentThreadCpuTime() - startNs) / count;
+    }
+
+    /** The time to look at as many rows as the engine has, one after the other. */
+    private long floor() {
+        final long startNs = threads.getCurrentThreadCpuTime();
+        long sum = 0;
+        for (int i = 0; i < floorRows.length; i += ROW_LONGS) {
+            sum += floorRows[i];
+        }
+        floorRows[1] = sum;
+        return threads.getCurrentThreadCpuTime() - startNs;
+    }
+
+    @Override
+    public void close() {
+        local.close();
+    }
+}

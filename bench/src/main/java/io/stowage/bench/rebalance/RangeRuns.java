@@ -1,0 +1,155 @@
+package io.stowage.bench.rebalance;
+
+import java.util.function.ToLongFunction;
+import java.util.EnumSet;
+import java.util.SplittableRandom;
+import io.stowage.codecs.RebalanceReplyDecoder;
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.bench.BenchException;
+import io.stowage.codecs.BalanceState;
+import java.util.ArrayList;
+import io.stowage.bench.rebalance.RebalanceReport.Ranges;
+import io.stowage.bench.rebalance.Scenario.Pace;
+import io.stowage.bench.rebalance.Scenario.Trait;
+import io.stowage.bench.rebalance.Shape.Change;
+import io.stowage.bench.output.Numbers;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+import io.stowage.bench.rebalance.RebalanceReport.Width;
+
+/** Watches small drains and balances of random shapes as an operator would, and then looks whether the ranges that were shown for their ends held. */
+final class RangeRuns {
+    private static final long LOOK_MS = 5_000;
+    private static final long FAR_MS = 600_000;
+    private static final long LONGEST_MS = 720 * ModelCluster.PERIOD_MS;
+    private static final double FROM_PROGRESS = 0.1;
+    private static final List<Change> DRAINS = List.of(Change.CHUNKS_LEAVE, Change.NODES_LEAVE, Change.RACK_LEAVES);
+    private static final List<Change> BALANCES = List.of(Change.NODES_JOIN, Change.RACK_JOINS, Change.SKEW);
+
+    /** A range as it was shown; times count from that moment. */
+    private record Shown(long atMs, long soonestMs, long latestMs) {}
+
+    /**
+     * The ranges of a run.
+     *
+     * @param endMs  when the last copy ended.
+     * @param seenMs when an operator saw the end, at most one look later than it could be seen.
+     */
+    private record Watched(List<Shown> shown, long endMs, long seenMs, long lessSpread) {
+        boolean endedSooner() {
+            return shown.stream().anyMatch(each -> endMs < each.atMs + each.soonestMs);
+        }
+
+        boolean endedLater() {
+            return shown.stream().anyMatch(each -> Math.max(endMs, seenMs - LOOK_MS) > each.atMs + each.latestMs);
+        }
+
+        /** One end of the ranges over the time that was truly left, where that was at least so long: the median, if there are any. */
+        DoubleStream median(final ToLongFunction<Shown> end, final long leastMs) {
+            final double[] ratios = shown.stream()
+                    .filter(each -> endMs - each.atMs >= leastMs)
+                    .mapToDouble(each -> (double) end.applyAsLong(each) / (double) (endMs - each.atMs))
+                    .toArray();
+            return ratios.length == 0 ? DoubleStream.empty() : DoubleStream.of(Numbers.median(ratios));
+        }
+    }
+
+    private RangeRuns() {}
+
+    static Ranges run(final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final long seed) {
+        final SplittableRandom random = new SplittableRandom(4 * seed + (isDrain ? 2 : 0) + (changesSpeed ? 1 : 0));
+        final int runs = isQuick ? 2 : 100;
+        final List<Watched> all = new ArrayList<>();
+        while (all.size() < runs) {
+            final Watched watched = watch(draw(isDrain, changesSpeed, isQuick, random), isDrain, random.nextLong());
+            // What is over before a range is shown proves nothing.
+            if (!watched.shown.isEmpty()) {
+                all.add(watched);
+            }
+        }
+        return new Ranges(
+                (isDrain ? "drain" : "balance") + (changesSpeed ? "; speed halves or doubles" : ""),
+                runs,
+                (double) all.stream().filter(each -> !each.endedSooner() && !each.endedLater()).count() / runs,
+                all.stream().filter(Watched::endedSooner).count(),
+                all.stream().filter(Watched::endedLater).count(),
+                width(all, 0),
+                width(all, FAR_MS),
+                Numbers.median(all, each -> (double) (each.endMs - ModelCluster.PERIOD_MS) / 60_000),
+                all.stream().mapToLong(Watched::lessSpread).sum());
+    }
+
+    private static @Nullable Width width(final List<Watched> all, final long leastMs) {
+        final double[] soonest = all.stream().flatMapToDouble(each -> each.median(Shown::soonestMs, leastMs)).toArray();
+        final double[] latest = all.stream().flatMapToDouble(each -> each.median(Shown::latestMs, leastMs)).toArray();
+        return soonest.length == 0 ? null : new Width(Numbers.median(soonest), Numbers.median(latest));
+    }
+
+    private static Scenario draw(final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final SplittableRandom random) {
+        final Change change = (isDrain ? DRAINS : BALANCES).get(random.nextInt(3));
+        final boolean isCoded = random.nextInt(3) == 0;
+        final int spareRacks = random.nextInt(change == Change.RACK_LEAVES ? 1 : 0, 5);
+        final int nodes = random.nextInt(4, isQuick ? 5 : 7);
+        final Shape shape = new Shape(
+                (isCoded ? Shape.EC_DATA + Shape.EC_PARITY : Shape.REPLICAS) + spareRacks,
+                nodes,
+                random.nextInt(1, isQuick ? 2 : 3),
+                random.nextInt(80, isQuick ? 100 : 400) / (isCoded ? 2 : 1),
+                spareRacks > 1 && random.nextBoolean() ? 3 : 1,
+                change,
+                change == Change.RACK_JOINS ? nodes : random.nextInt(1, 4),
+                isCoded);
+        final Pace pace = new Pace(
+                random.nextLong(5_000, 40_000),
+                random.nextDouble(1.1, 3),
+                random.nextDouble(1, 2),
+                random.nextBoolean() ? 16 : Integer.MAX_VALUE,
+                changesSpeed ? Math.pow(2, random.nextBoolean() ? 1 : -1) : 1);
+        final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        if (random.nextInt(4) == 0) {
+            traits.add(Trait.NO_DELTAS);
+        }
+        if (isDrain && random.nextBoolean()) {
+            traits.add(Trait.NO_BALANCE);
+        }
+        return new Scenario(change.name(), shape, 1 << (2 * random.nextInt(4)), pace, traits);
+    }
+
+    private static Watched watch(final Scenario scenario, final boolean isDrain, final long seed) {
+        try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
+            final List<Shown> shown = new ArrayList<>();
+            do {
+                cluster.clock.pass(LOOK_MS);
+                if (cluster.clock.nowMs() > LONGEST_MS) {
+                    throw new BenchException("this run does not end: " + scenario + ", seed " + seed);
+                }
+            } while (isDrain ? lookAtDrain(cluster, shown) : lookAtBalance(cluster, shown));
+            final long endMs = isDrain ? cluster.lastDrainedAtMs() : cluster.lastCopyAtMs();
+            shown.removeIf(each -> each.atMs >= endMs);
+            return new Watched(shown, endMs, cluster.clock.nowMs(), cluster.truth.lessSpread());
+        }
+    }
+
+    /** False: it has ended. */
+    private static boolean lookAtDrain(final ModelCluster cluster, final List<Shown> shown) {
+        final DrainReplyDecoder.RowsDecoder row = cluster.drain();
+        if (hasProgress(row.startBytes() - row.leftBytes(), row.leftBytes())) {
+            shown.add(new Shown(cluster.clock.nowMs(), row.soonestMs(), row.latestMs()));
+        }
+        return row.leftBytes() > 0;
+    }
+
+    private static boolean lookAtBalance(final ModelCluster cluster, final List<Shown> shown) {
+        final RebalanceReplyDecoder.RowsDecoder row = cluster.balance();
+        if (row.state() != BalanceState.EVEN && hasProgress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())) {
+            shown.add(new Shown(cluster.clock.nowMs(), row.soonestMs(), row.latestMs()));
+        }
+        return !cluster.isAtRest();
+    }
+
+    private static boolean hasProgress(final long doneBytes, final long leftBytes) {
+        return (double) doneBytes >= FROM_PROGRESS * (double) (doneBytes + leftBytes);
+    }
+}

@@ -1,0 +1,31 @@
+package io.stowage.bench.rebalance;
+
+import io.stowage.bench.rebalance.RebalanceReport.Balance;
+import io.stowage.bench.rebalance.RebalanceReport.Cost;
+import io.stowage.bench.rebalance.RebalanceReport.Ranges;
+import io.stowage.bench.rebalance.RebalanceReport.Targets;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs the three parts: the cost of planning, balance beside simpler rules, and ranges for the end. */
+public final class RebalanceBenchmark {
+    private RebalanceBenchmark() {}
+
+    /** Runs all; a seed gives the same figures each time, but for the cost. */
+    public static RebalanceReport run(final boolean isQuick, final long seed, final PrintStream progress) {
+        // First, while the compiler has seen nothing but this cluster.
+        progress.println("the cost of a period");
+        final List<Cost> cost = Stream.of(false, true)
+                .map(isBalancing -> PlanningCost.of(isQuick ? 200 : 10_000, isBalancing, isQuick ? 2 : 20))
+                .toList();
+        final List<Balance> balance = new BalanceRuns(isQuick, seed).run(progress);
+        progress.println("ranges for the end");
+        final List<Ranges> ranges = List.of(
+                RangeRuns.run(true, false, isQuick, seed),
+                RangeRuns.run(true, true, isQuick, seed),
+                RangeRuns.run(false, false, isQuick, seed),
+                RangeRuns.run(false, true, isQuick, seed));
+        return new RebalanceReport(Targets.OURS, balance, ranges, cost);
+    }
+}

@@ -1,0 +1,141 @@
+package io.stowage.bench.rebalance;
+
+import java.util.Map;
+import java.util.ArrayList;
+import io.stowage.bench.output.Numbers;
+import io.stowage.bench.output.Report;
+import io.stowage.bench.output.Table;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a run of the benchmark showed. */
+public record RebalanceReport(Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost) implements Report {
+    /** What the engine is to keep. Besides: nothing moves twice or while idle, no extent loses spread, and there is no garbage. */
+    public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
+        static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
+
+        boolean areMetBy(final Outcome outcome) {
+            return outcome.moved() <= moved
+                    && outcome.fullest() <= fullest
+                    && outcome.emptiest() >= emptiest
+                    && outcome.periods() <= periods
+                    && outcome.movedTwiceBytes() + outcome.undrainedBytes() + outcome.lessSpread() == 0;
+        }
+    }
+
+    /**
+     * A scenario, and how everybody did.
+     *
+     * @param idleBytes moved in the idle periods, which follow once the engine calls the cluster even.
+     * @param naive     by the name of the rule.
+     */
+    public record Balance(String scenario, Outcome stowage, int idlePeriods, long idleBytes, Map<String, Outcome> naive) {}
+
+    /**
+     * How well the ranges held that were shown from a tenth of the progress on.
+     *
+     * @param inside  share of the runs whose end lay inside every one.
+     * @param sooner  runs that ended before one.
+     * @param later   runs that ended after one.
+     * @param width   of all ranges.
+     * @param far     of those shown ten minutes or more before the end; null: there were none.
+     * @param minutes that the median run took.
+     */
+    public record Ranges(
+            String kind, int runs, double inside, long sooner, long later, @Nullable Width width, @Nullable Width far, double minutes, long lessSpread) {}
+
+    /** The ends of ranges, over the time that was truly left: medians of the runs' medians. */
+    public record Width(double soonest, double latest) {}
+
+    /**
+     * Processor time and garbage of a planning period: medians.
+     *
+     * @param periodMs the next three together.
+     * @param planMs   of the tick that plans.
+     * @param walksMs  of all heartbeats, some of which walk the extent managers' rows.
+     * @param indexMs  of the first move after a plan, which sorts the chunks by how empty they are.
+     * @param sliceMs  of the longest single command among these.
+     * @param floorMs  to read a line of the cache for each row.
+     * @param moveUs   of each further move: asked for, granted and ended.
+     */
+    public record Cost(
+            String state, int chunks, int extentManagers, double periodMs, double planMs, double walksMs, double indexMs,
+            double sliceMs, double floorMs, double moveUs, long garbageBytes) {}
+
+    private record Row(String title, Outcome outcome, @Nullable Long idleBytes) {}
+
+    @Override
+    public boolean hasFailed() {
+        return balance.stream().anyMatch(each -> each.stowage.lessSpread() + each.stowage.undrainedBytes() > 0)
+                || ranges.stream().anyMatch(each -> each.lessSpread > 0)
+                || cost.stream().anyMatch(each -> each.garbageBytes > 0);
+    }
+
+    @Override
+    public String text() {
+        return balanceText() + "\n\n" + rangesText() + "\n\n" + costText();
+    }
+
+    private String balanceText() {
+        final List<Row> rows = new ArrayList<>();
+        rows.add(new Row("target", new Outcome(targets.moved, targets.fullest, targets.emptiest, targets.periods, 0, 0, 0), 0L));
+        for (final Balance each : balance) {
+            rows.add(new Row(each.scenario, each.stowage, each.idleBytes));
+            each.naive.forEach((rule, outcome) -> rows.add(new Row("- " + rule, outcome, null)));
+        }
+        return Table.of(rows)
+                .column("balance", Row::title)
+                .column("moved / bound", "%.3f", each -> each.outcome.moved())
+                .column("max / mean", "%.3f", each -> each.outcome.fullest())
+                .column("min / mean", "%.3f", each -> each.outcome.emptiest())
+                .column("periods", each -> each.outcome.periods())
+                .column("GiB twice", each -> gib(each.outcome.movedTwiceBytes()))
+                .column("not drained", each -> gib(each.outcome.undrainedBytes()))
+                .column("then idle", each -> each.idleBytes == null ? null : gib(each.idleBytes))
+                .column("less spread", each -> each.outcome.lessSpread())
+                .column("", each -> each.idleBytes == null || each.equals(rows.getFirst())
+                        ? null
+                        : Numbers.verdict(targets.areMetBy(each.outcome) && each.idleBytes == 0))
+                .text();
+    }
+
+    private static String gib(final long bytes) {
+        return bytes == 0 ? "0" : Numbers.format("%.2f", (double) bytes / (1L << 30));
+    }
+
+    private String rangesText() {
+        return Table.of(ranges)
+                .column("end inside every range shown", Ranges::kind)
+                .column("runs", Ranges::runs)
+                .column("inside", "%.1f %%", each -> 100 * each.inside)
+                .column("target", "%.0f %%", each -> 100 * targets.inside)
+                .column("sooner", Ranges::sooner)
+                .column("later", Ranges::later)
+                .column("range / time left", each -> span(each.width))
+                .column("10 min or more left", each -> span(each.far))
+                .column("minutes a run", "%.0f", Ranges::minutes)
+                .column("less spread", Ranges::lessSpread)
+                .verdict("", each -> each.inside >= targets.inside && each.lessSpread == 0)
+                .text();
+    }
+
+    private static String span(final @Nullable Width width) {
+        return width == null ? "-" : Numbers.format("%.2f to ", width.soonest) + Numbers.format("%.2f", width.latest);
+    }
+
+    private String costText() {
+        return Table.of(cost)
+                .column("ms a period", each -> each.chunks + " chunks x " + each.extentManagers + ", " + each.state)
+                .column("all", "%.2f", Cost::periodMs)
+                .column("target", "%.0f", each -> targets.periodMs)
+                .column("floor", "%.2f", Cost::floorMs)
+                .column("plan", "%.2f", Cost::planMs)
+                .column("walks", "%.2f", Cost::walksMs)
+                .column("first move", "%.2f", Cost::indexMs)
+                .column("longest slice", "%.2f", Cost::sliceMs)
+                .column("us a move", "%.1f", Cost::moveUs)
+                .column("garbage, B", Cost::garbageBytes)
+                .verdict("", each -> each.periodMs <= targets.periodMs && each.garbageBytes == 0)
+                .text();
+    }
+}
