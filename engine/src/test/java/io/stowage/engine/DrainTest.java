@@ -82,7 +82,9 @@ class DrainTest {
         assertThat(drain.runningMs()).isEqualTo(63_000);
         assertThat(drain.idleMs()).isEqualTo(3_000);
         assertThat(60_000L).isBetween(drain.soonestMs(), drain.latestMs());
-        assertThat(drain.soonestMs()).as("the rest may have moved since the last report").isZero();
+        assertThat(drain.soonestMs())
+                .as("the rest may have moved since the last report")
+                .isZero();
 
         fleet.local.submit(
                 fleet.local.begin(new EmsQueryEncoder(), fleet.operator()).encodedLength());

@@ -1,14 +1,14 @@
 package io.stowage.bench.rebalance;
 
-import java.io.PrintStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.ArrayList;
 import io.stowage.bench.rebalance.RebalanceReport.Balance;
 import io.stowage.bench.rebalance.Scenario.Pace;
 import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.bench.rebalance.Shape.Change;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Has the engine and the simpler rules balance the same clusters. */
@@ -33,15 +33,19 @@ final class BalanceRuns {
                 scenario("a chunk joins each rack", mixed(racks, nodes, Change.NODES_JOIN, racks)),
                 scenario("a rack joins", rack),
                 scenario("a rack joins four large ones", mixed(4, many, Change.RACK_JOINS, Math.ceilDiv(many, 2))),
-                scenario("equal chunks, skewed by 20 %", new Shape(racks, nodes, 1, 2 * UNIT_EXTENTS, 1, Change.SKEW, 0, false)),
+                scenario(
+                        "equal chunks, skewed by 20 %",
+                        new Shape(racks, nodes, 1, 2 * UNIT_EXTENTS, 1, Change.SKEW, 0, false)),
                 scenario("three chunks are drained", mixed(racks, nodes, Change.CHUNKS_LEAVE, 3)));
         final List<Scenario> all = new ArrayList<>(plain);
-        plain.forEach(each -> all.add(scenario(each.name() + "; late, flapping", each.shape(), Trait.LATE, Trait.FLAPPING)));
+        plain.forEach(
+                each -> all.add(scenario(each.name() + "; late, flapping", each.shape(), Trait.LATE, Trait.FLAPPING)));
         all.add(scenario("a rack joins; thin, of unequal fill", rack, Trait.THIN));
         all.add(scenario("a rack joins; a tenth of the managers dead", rack, Trait.DEAD_MANAGERS));
         all.add(scenario("a rack joins; too large to reach the mean", mixed(3, many, Change.RACK_JOINS, 3 * many)));
         all.add(scenario("a rack joins; writes go on", rack, Trait.WRITES));
-        all.add(scenario("a rack joins; EC 4+2", new Shape(racks, nodes, 1, UNIT_EXTENTS, 3, Change.RACK_JOINS, nodes, true)));
+        all.add(scenario(
+                "a rack joins; EC 4+2", new Shape(racks, nodes, 1, UNIT_EXTENTS, 3, Change.RACK_JOINS, nodes, true)));
         final List<Balance> results = new ArrayList<>();
         for (final Scenario each : all) {
             progress.println(each.name());
@@ -70,7 +74,9 @@ final class BalanceRuns {
                 cluster.clock.pass(ModelCluster.PERIOD_MS);
             } while (++periods < Outcome.MOST_PERIODS && !cluster.isAtRest());
             final Outcome ours = Outcome.of(
-                    cluster.truth, cluster.lowerBoundBytes, Math.ceilDiv(cluster.lastCopyAtMs() - startMs, ModelCluster.PERIOD_MS));
+                    cluster.truth,
+                    cluster.lowerBoundBytes,
+                    Math.ceilDiv(cluster.lastCopyAtMs() - startMs, ModelCluster.PERIOD_MS));
             final long movedBytes = cluster.truth.movedBytes;
             final int idlePeriods = isQuick ? 3 : 100;
             cluster.clock.pass(idlePeriods * ModelCluster.PERIOD_MS);

@@ -1,7 +1,7 @@
 package io.stowage.bench.rebalance;
 
-import io.stowage.engine.local.LocalEngine;
 import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.engine.local.LocalEngine;
 import java.util.PriorityQueue;
 
 /** Simulated time in milliseconds from 0, and what happens when; of several things at once, which was named first. */

@@ -1,29 +1,29 @@
 package io.stowage.bench.rebalance;
 
-import java.util.SplittableRandom;
-import io.stowage.codecs.Tier;
-import io.stowage.codecs.wire.SpaceClasses;
-import io.stowage.codecs.SlotsFreedDecoder;
-import io.stowage.bench.fleet.Sessions;
-import io.stowage.codecs.RebalanceReplyDecoder;
-import io.stowage.codecs.RebalanceQueryEncoder;
-import io.stowage.codecs.Provision;
-import io.stowage.codecs.Priority;
-import io.stowage.engine.local.LocalEngine;
-import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.engine.Engine;
-import io.stowage.codecs.DrainReplyDecoder;
-import io.stowage.codecs.DrainQueryEncoder;
-import io.stowage.codecs.ConfigKey;
 import io.stowage.bench.fleet.BenchFleet;
-import io.stowage.codecs.BalanceState;
-import java.util.ArrayList;
+import io.stowage.bench.fleet.Sessions;
 import io.stowage.bench.rebalance.Scenario.Pace;
 import io.stowage.bench.rebalance.Scenario.Trait;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DrainQueryEncoder;
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.RebalanceQueryEncoder;
+import io.stowage.codecs.RebalanceReplyDecoder;
 import io.stowage.codecs.Role;
-import org.agrona.DirectBuffer;
+import io.stowage.codecs.SlotsFreedDecoder;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.SpaceClasses;
+import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import org.agrona.DirectBuffer;
 
 /** The real engine with its default settings, among model chunks and extent managers. A message takes no time. */
 final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
@@ -55,12 +55,16 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         truth = new Truth(scenario, seed);
         random = new SplittableRandom(seed).split();
         lowerBoundBytes = truth.lowerBoundBytes();
-        changeAtBytes = random.nextDouble(0.1, 0.9) * (truth.undrainedBytes() > 0 ? (double) truth.undrainedBytes() : lowerBoundBytes);
-        spaceClass = SpaceClasses.of(Tier.CAPACITY, scenario.has(Trait.THIN) ? Provision.THIN : Provision.THICK, Priority.NORMAL);
+        changeAtBytes = random.nextDouble(0.1, 0.9)
+                * (truth.undrainedBytes() > 0 ? (double) truth.undrainedBytes() : lowerBoundBytes);
+        spaceClass = SpaceClasses.of(
+                Tier.CAPACITY, scenario.has(Trait.THIN) ? Provision.THIN : Provision.THICK, Priority.NORMAL);
         final int chunks = truth.chunks.size();
         final int rows = chunks * scenario.extentManagers();
         local = BenchFleet.start(
-                new Limits(chunks, chunks + 8, 4, chunks, scenario.extentManagers(), rows, 2 * chunks, 3 * rows), seed, this);
+                new Limits(chunks, chunks + 8, 4, chunks, scenario.extentManagers(), rows, 2 * chunks, 3 * rows),
+                seed,
+                this);
         clock = new Clock(local);
         fleet = new BenchFleet(local);
         fleet.configure(ConfigKey.TOPOLOGY_STABLE_MS, scenario.has(Trait.NO_BALANCE) ? 1_440 * PERIOD_MS : PERIOD_MS);
@@ -75,7 +79,10 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         clock.pass(PERIOD_MS - 1);
         truth.chunks.stream().filter(each -> each.leaves).forEach(this::drain);
         if (scenario.has(Trait.WRITES)) {
-            clock.every(PERIOD_MS * WRITTEN_ONE_IN / truth.extents.size(), 0, () -> managers.get(random.nextInt(managers.size())).write());
+            clock.every(
+                    PERIOD_MS * WRITTEN_ONE_IN / truth.extents.size(),
+                    0,
+                    () -> managers.get(random.nextInt(managers.size())).write());
         }
     }
 
@@ -104,7 +111,8 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     private void keepAlive(final Chunk chunk) {
         if (clock.nowMs() >= chunk.silentUntilMs) {
             final KeepAliveWriter alive = local.keepAlive(Sessions.chunk(chunk.id()), chunk.fence);
-            alive.tier(Tier.CAPACITY, chunk.capacityBytes).thinUsedNormal(scenario.has(Trait.THIN) ? chunk.storedBytes : 0);
+            alive.tier(Tier.CAPACITY, chunk.capacityBytes)
+                    .thinUsedNormal(scenario.has(Trait.THIN) ? chunk.storedBytes : 0);
             local.require(local.submit(alive.encodedLength()));
             chunk.fence = local.fence();
         }
@@ -122,7 +130,9 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     /** Runs a copy. One that meets a silent chunk waits for it. */
     void copy(final Extent.Segment segment, final Chunk source, final Chunk destination, final Runnable whenDone) {
         final Pace pace = scenario.pace();
-        final double ms = (double) pace.extentMs() * (double) segment.extent.storedBytes / Shape.EXTENT_BYTES
+        final double ms = (double) pace.extentMs()
+                * (double) segment.extent.storedBytes
+                / Shape.EXTENT_BYTES
                 * Math.pow(pace.copySpread(), random.nextDouble(-1, 1))
                 * Math.max(source.slowness, destination.slowness)
                 * ((double) truth.movedBytes < changeAtBytes ? 1 : pace.change());
@@ -151,7 +161,8 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
 
     /** What an operator is told about balance; valid until the next command. */
     RebalanceReplyDecoder.RowsDecoder balance() {
-        local.require(local.submit(local.begin(new RebalanceQueryEncoder(), fleet.as(0)).encodedLength()));
+        local.require(local.submit(
+                local.begin(new RebalanceQueryEncoder(), fleet.as(0)).encodedLength()));
         return local.reply(new RebalanceReplyDecoder()).rows().next();
     }
 

@@ -1,11 +1,11 @@
 package io.stowage.bench.rebalance;
 
-import io.stowage.codecs.wire.SpaceRowsWriter;
-import io.stowage.engine.local.Sender;
-import io.stowage.engine.local.LocalEngine;
 import io.stowage.bench.rebalance.Extent.Segment;
-import io.stowage.codecs.ReportSpaceEndEncoder;
 import io.stowage.bench.rebalance.Scenario.Trait;
+import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 
 /**
  * What a model extent manager tells of its space: a report each minute, and a delta at the end of each copy. As with the SDK, the source shrinks at once, and the
@@ -81,7 +81,8 @@ final class ModelLedger {
             int count = 0;
             for (int i = 0; i < held.length; i++) {
                 if (held[i] + rx[i] > 0) {
-                    checksum += rows.row(i + 1, cluster.spaceClass, held[i], held[i] * segmentBytes, rx[i], rx[i] * segmentBytes);
+                    checksum += rows.row(
+                            i + 1, cluster.spaceClass, held[i], held[i] * segmentBytes, rx[i], rx[i] * segmentBytes);
                     count++;
                 }
             }

@@ -1,21 +1,21 @@
 package io.stowage.bench.rebalance;
 
-import java.util.ArrayDeque;
+import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.fleet.Sessions;
-import io.stowage.engine.local.Sender;
+import io.stowage.bench.rebalance.Extent.Segment;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.EmHeartbeatReplyDecoder;
+import io.stowage.codecs.EndRepositionsEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
-import io.stowage.codecs.RepositionKind;
 import io.stowage.engine.local.LocalEngine;
-import io.stowage.bench.fleet.Grants;
-import io.stowage.codecs.EndRepositionsEncoder;
-import io.stowage.codecs.EmHeartbeatReplyDecoder;
-import io.stowage.codecs.EmHeartbeatEncoder;
-import io.stowage.codecs.BooleanType;
+import io.stowage.engine.local.Sender;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import io.stowage.bench.rebalance.Extent.Segment;
-import io.stowage.codecs.Reason;
 import java.util.List;
 
 /**
@@ -97,7 +97,9 @@ final class ModelManager {
     }
 
     private void work(final ArrayDeque<Segment> line) {
-        for (int waiting = 0; waiting < Math.min(LOOK_AHEAD, line.size()) && copies < cluster.scenario.pace().copies(); ) {
+        for (int waiting = 0;
+                waiting < Math.min(LOOK_AHEAD, line.size())
+                        && copies < cluster.scenario.pace().copies(); ) {
             final Segment segment = line.remove();
             if (segment.extent.isCopying || !isSettled(segment)) {
                 line.add(segment);
@@ -123,7 +125,8 @@ final class ModelManager {
             }
         }
         local.submit(request.encodedLength());
-        final ReserveForRepositionReplyDecoder.ItemsDecoder item = local.repositioned().items().next();
+        final ReserveForRepositionReplyDecoder.ItemsDecoder item =
+                local.repositioned().items().next();
         if (item.result() == ResultCode.OK) {
             copy(segment, cluster.chunk(item.source()), cluster.chunk(item.destination()), item.reposition());
         } else if (item.reason() == Reason.SIBLINGS_IN_THE_WAY) {

@@ -1,11 +1,11 @@
 package io.stowage.bench.rebalance;
 
-import java.util.Collections;
-import java.util.SplittableRandom;
-import java.util.Comparator;
-import java.util.Arrays;
 import io.stowage.bench.rebalance.Extent.Segment;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Balances by a simpler rule, written out small. Copies take no time and need no slots, and every rule keeps the segments of an extent in different racks. */
@@ -45,7 +45,10 @@ final class NaiveRun {
 
     static Outcome of(final Scenario scenario, final Rule rule, final long seed) {
         final int managers = rule == Rule.EACH_ALONE ? LONE_MANAGERS : scenario.extentManagers();
-        return new NaiveRun(new Scenario(scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()), seed).run(rule);
+        return new NaiveRun(
+                        new Scenario(scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()),
+                        seed)
+                .run(rule);
     }
 
     private Outcome run(final Rule rule) {
@@ -64,7 +67,9 @@ final class NaiveRun {
     }
 
     private boolean isEven() {
-        return truth.undrainedBytes() == 0 && truth.fills().getMax() <= 1 + EVEN_WITHIN && truth.fills().getMin() >= 1 - EVEN_WITHIN;
+        return truth.undrainedBytes() == 0
+                && truth.fills().getMax() <= 1 + EVEN_WITHIN
+                && truth.fills().getMin() >= 1 - EVEN_WITHIN;
     }
 
     /** One planner with the right targets, which shares out what should leave a chunk in another way. */
@@ -89,9 +94,12 @@ final class NaiveRun {
     /** From the fullest to the emptiest, as long as any chunk is further than the threshold from the mean. */
     private void threshold() {
         final long[] loads = loads();
-        final double mean = (double) Arrays.stream(loads).sum() / (double) truth.staying().mapToLong(each -> each.capacityBytes).sum();
+        final double mean = (double) Arrays.stream(loads).sum()
+                / (double) truth.staying().mapToLong(each -> each.capacityBytes).sum();
         boolean hasMoved = true;
-        while (hasMoved && truth.chunks.stream().anyMatch(each -> each.leaves ? each.segments > 0 : Math.abs(each.fill() - mean) > THRESHOLD)) {
+        while (hasMoved
+                && truth.chunks.stream()
+                        .anyMatch(each -> each.leaves ? each.segments > 0 : Math.abs(each.fill() - mean) > THRESHOLD)) {
             final Chunk fullest = Collections.max(
                     truth.chunks, Comparator.comparingDouble(each -> each.leaves ? 2.0 * each.segments : each.fill()));
             final int first = random.nextInt(managers);
@@ -112,7 +120,9 @@ final class NaiveRun {
             final long[] loads = known.clone();
             int left = known.length / CHUNKS_PER_LONE_MOVE;
             for (final Chunk chunk : fullestFirst) {
-                while (left > 0 && (double) loads[chunk.index] > targets[chunk.index] * (1 + EVEN_WITHIN) && moveOne(owner, chunk, loads)) {
+                while (left > 0
+                        && (double) loads[chunk.index] > targets[chunk.index] * (1 + EVEN_WITHIN)
+                        && moveOne(owner, chunk, loads)) {
                     left--;
                 }
             }

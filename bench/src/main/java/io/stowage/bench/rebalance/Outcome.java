@@ -13,7 +13,13 @@ import java.util.DoubleSummaryStatistics;
  * @param lessSpread      extents of which more segments share a rack or node than before.
  */
 public record Outcome(
-        double moved, double fullest, double emptiest, long periods, long movedTwiceBytes, long undrainedBytes, long lessSpread) {
+        double moved,
+        double fullest,
+        double emptiest,
+        long periods,
+        long movedTwiceBytes,
+        long undrainedBytes,
+        long lessSpread) {
     /** A run is given up after so many. */
     static final int MOST_PERIODS = 60;
 

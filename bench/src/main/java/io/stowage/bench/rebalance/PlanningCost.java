@@ -1,29 +1,29 @@
 package io.stowage.bench.rebalance;
 
-import io.stowage.codecs.wire.SpaceRowsWriter;
-import io.stowage.bench.fleet.Sessions;
-import io.stowage.engine.local.Sender;
-import io.stowage.codecs.wire.ReserveForRepositionWriter;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
-import io.stowage.codecs.RepositionKind;
-import io.stowage.engine.local.LocalEngine;
-import java.util.stream.IntStream;
-import io.stowage.bench.fleet.FleetShape;
-import io.stowage.codecs.EndRepositionsEncoder;
-import io.stowage.codecs.EmHeartbeatEncoder;
-import io.stowage.codecs.ConfigKey;
-import io.stowage.codecs.BooleanType;
-import io.stowage.bench.fleet.BenchFleet;
-import java.util.Arrays;
 import com.sun.management.ThreadMXBean;
+import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.fleet.Sessions;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.rebalance.RebalanceReport.Cost;
-import io.stowage.engine.Limits;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.EndRepositionsEncoder;
 import io.stowage.codecs.Reason;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The processor time and the garbage of planning periods, in a cluster where every extent manager has segments on every chunk. */
 final class PlanningCost implements AutoCloseable {
@@ -43,7 +43,8 @@ final class PlanningCost implements AutoCloseable {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final FleetShape shape;
     private final LocalEngine local;
-    private final List<Sender> managers = IntStream.rangeClosed(1, MANAGERS).mapToObj(Sessions::extentManager).toList();
+    private final List<Sender> managers =
+            IntStream.rangeClosed(1, MANAGERS).mapToObj(Sessions::extentManager).toList();
     private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
     private final EndRepositionsEncoder end = new EndRepositionsEncoder();
     private final LocalEngine.Observer deaf = new LocalEngine.Observer() {};
@@ -51,7 +52,8 @@ final class PlanningCost implements AutoCloseable {
     private final int filled;
     private int nextSource;
 
-    private record Period(long planNs, long walksNs, long indexNs, long longestNs, long moveNs, long floorNs, long garbageBytes) {}
+    private record Period(
+            long planNs, long walksNs, long indexNs, long longestNs, long moveNs, long floorNs, long garbageBytes) {}
 
     /** While balancing, the last hundredth of the chunks is empty, so that all others have something to give. */
     private PlanningCost(final int chunks, final boolean isBalancing) {
@@ -59,7 +61,8 @@ final class PlanningCost implements AutoCloseable {
         filled = isBalancing ? chunks - chunks / 100 : chunks;
         floorRows = new long[chunks * MANAGERS * ROW_LONGS];
         Arrays.fill(floorRows, 1);
-        local = BenchFleet.start(new Limits(chunks, chunks, 4, chunks, MANAGERS, chunks * MANAGERS, chunks, chunks * MANAGERS));
+        local = BenchFleet.start(
+                new Limits(chunks, chunks, 4, chunks, MANAGERS, chunks * MANAGERS, chunks, chunks * MANAGERS));
         final BenchFleet fleet = new BenchFleet(local);
         fleet.build(shape, 0);
         fleet.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
@@ -70,7 +73,10 @@ final class PlanningCost implements AutoCloseable {
     static Cost of(final int chunks, final boolean isBalancing, final int periods) {
         try (PlanningCost cost = new PlanningCost(chunks, isBalancing)) {
             // The first half warms up.
-            final List<Period> all = IntStream.range(0, 2 * periods).mapToObj(cost::period).toList().subList(periods, 2 * periods);
+            final List<Period> all = IntStream.range(0, 2 * periods)
+                    .mapToObj(cost::period)
+                    .toList()
+                    .subList(periods, 2 * periods);
             return new Cost(
                     isBalancing ? "balancing" : "idle",
                     chunks,
@@ -111,7 +117,8 @@ final class PlanningCost implements AutoCloseable {
         final long planNs = threads.getCurrentThreadCpuTime() - startNs;
         long longestNs = planNs;
         long walksNs = 0;
-        // The first heartbeats are the longest. The others are timed together, for a look at this clock costs more than one of them.
+        // The first heartbeats are the longest. The others are timed together, for a look at this clock costs more than
+        // one of them.
         for (int i = 0; i < MANAGERS; i++) {
             final long ns = beat(i, 1);
             longestNs = Math.max(longestNs, ns);
@@ -129,7 +136,9 @@ final class PlanningCost implements AutoCloseable {
     private long beat(final int first, final int count) {
         final long startNs = threads.getCurrentThreadCpuTime();
         for (int i = first; i < first + count; i++) {
-            local.begin(heartbeat, managers.get(i % MANAGERS)).takesMoves(BooleanType.TRUE).quotasCount(0);
+            local.begin(heartbeat, managers.get(i % MANAGERS))
+                    .takesMoves(BooleanType.TRUE)
+                    .quotasCount(0);
             heartbeat.unusableCount(0);
             local.submit(heartbeat.encodedLength(), deaf);
         }
@@ -144,11 +153,14 @@ final class PlanningCost implements AutoCloseable {
             nextSource = (nextSource + 1) % filled;
             final ReserveForRepositionWriter request = local.reposition(manager, 1, RepositionKind.MIGRATE);
             request.takeSlots();
-            request.item(BenchFleet.THICK, nextSource + 1).replicas((short) Shape.REPLICAS).forBalance(BooleanType.TRUE);
+            request.item(BenchFleet.THICK, nextSource + 1)
+                    .replicas((short) Shape.REPLICAS)
+                    .forBalance(BooleanType.TRUE);
             request.source((nextSource + 1) % filled + 1);
             request.source((nextSource + 2) % filled + 1);
             local.submit(request.encodedLength());
-            final ReserveForRepositionReplyDecoder.ItemsDecoder item = local.repositioned().items().next();
+            final ReserveForRepositionReplyDecoder.ItemsDecoder item =
+                    local.repositioned().items().next();
             // In a small cluster, the few empty chunks may all be in the racks of siblings.
             local.require(item.reason() == Reason.SIBLINGS_IN_THE_WAY ? ResultCode.OK : item.result());
             final long number = item.reposition();

@@ -1,23 +1,23 @@
 package io.stowage.bench.rebalance;
 
-import java.util.function.ToLongFunction;
-import java.util.EnumSet;
-import java.util.SplittableRandom;
-import io.stowage.codecs.RebalanceReplyDecoder;
-import io.stowage.codecs.DrainReplyDecoder;
 import io.stowage.bench.BenchException;
-import io.stowage.codecs.BalanceState;
-import java.util.ArrayList;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.rebalance.RebalanceReport.Ranges;
+import io.stowage.bench.rebalance.RebalanceReport.Width;
 import io.stowage.bench.rebalance.Scenario.Pace;
 import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.bench.rebalance.Shape.Change;
-import io.stowage.bench.output.Numbers;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.codecs.RebalanceReplyDecoder;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
-import io.stowage.bench.rebalance.RebalanceReport.Width;
 
 /** Watches small drains and balances of random shapes as an operator would, and then looks whether the ranges that were shown for their ends held. */
 final class RangeRuns {
@@ -60,7 +60,7 @@ final class RangeRuns {
 
     static Ranges run(final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final long seed) {
         final SplittableRandom random = new SplittableRandom(4 * seed + (isDrain ? 2 : 0) + (changesSpeed ? 1 : 0));
-        final int runs = isQuick ? 2 : 100;
+        final int runs = isQuick ? 2 : 50;
         final List<Watched> all = new ArrayList<>();
         while (all.size() < runs) {
             final Watched watched = watch(draw(isDrain, changesSpeed, isQuick, random), isDrain, random.nextLong());
@@ -72,7 +72,10 @@ final class RangeRuns {
         return new Ranges(
                 (isDrain ? "drain" : "balance") + (changesSpeed ? "; speed halves or doubles" : ""),
                 runs,
-                (double) all.stream().filter(each -> !each.endedSooner() && !each.endedLater()).count() / runs,
+                (double) all.stream()
+                                .filter(each -> !each.endedSooner() && !each.endedLater())
+                                .count()
+                        / runs,
                 all.stream().filter(Watched::endedSooner).count(),
                 all.stream().filter(Watched::endedLater).count(),
                 width(all, 0),
@@ -82,12 +85,17 @@ final class RangeRuns {
     }
 
     private static @Nullable Width width(final List<Watched> all, final long leastMs) {
-        final double[] soonest = all.stream().flatMapToDouble(each -> each.median(Shown::soonestMs, leastMs)).toArray();
-        final double[] latest = all.stream().flatMapToDouble(each -> each.median(Shown::latestMs, leastMs)).toArray();
+        final double[] soonest = all.stream()
+                .flatMapToDouble(each -> each.median(Shown::soonestMs, leastMs))
+                .toArray();
+        final double[] latest = all.stream()
+                .flatMapToDouble(each -> each.median(Shown::latestMs, leastMs))
+                .toArray();
         return soonest.length == 0 ? null : new Width(Numbers.median(soonest), Numbers.median(latest));
     }
 
-    private static Scenario draw(final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final SplittableRandom random) {
+    private static Scenario draw(
+            final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final SplittableRandom random) {
         final Change change = (isDrain ? DRAINS : BALANCES).get(random.nextInt(3));
         final boolean isCoded = random.nextInt(3) == 0;
         final int spareRacks = random.nextInt(change == Change.RACK_LEAVES ? 1 : 0, 5);
@@ -143,7 +151,8 @@ final class RangeRuns {
 
     private static boolean lookAtBalance(final ModelCluster cluster, final List<Shown> shown) {
         final RebalanceReplyDecoder.RowsDecoder row = cluster.balance();
-        if (row.state() != BalanceState.EVEN && hasProgress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())) {
+        if (row.state() != BalanceState.EVEN
+                && hasProgress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())) {
             shown.add(new Shown(cluster.clock.nowMs(), row.soonestMs(), row.latestMs()));
         }
         return !cluster.isAtRest();

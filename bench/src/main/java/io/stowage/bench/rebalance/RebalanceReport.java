@@ -1,15 +1,16 @@
 package io.stowage.bench.rebalance;
 
-import java.util.Map;
-import java.util.ArrayList;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a run of the benchmark showed. */
-public record RebalanceReport(Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost) implements Report {
+public record RebalanceReport(Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost)
+        implements Report {
     /** What the engine is to keep. Besides: nothing moves twice or while idle, no extent loses spread, and there is no garbage. */
     public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
         static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
@@ -29,7 +30,8 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
      * @param idleBytes moved in the idle periods, which follow once the engine calls the cluster even.
      * @param naive     by the name of the rule.
      */
-    public record Balance(String scenario, Outcome stowage, int idlePeriods, long idleBytes, Map<String, Outcome> naive) {}
+    public record Balance(
+            String scenario, Outcome stowage, int idlePeriods, long idleBytes, Map<String, Outcome> naive) {}
 
     /**
      * How well the ranges held that were shown from a tenth of the progress on.
@@ -42,7 +44,15 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
      * @param minutes that the median run took.
      */
     public record Ranges(
-            String kind, int runs, double inside, long sooner, long later, @Nullable Width width, @Nullable Width far, double minutes, long lessSpread) {}
+            String kind,
+            int runs,
+            double inside,
+            long sooner,
+            long later,
+            @Nullable Width width,
+            @Nullable Width far,
+            double minutes,
+            long lessSpread) {}
 
     /** The ends of ranges, over the time that was truly left: medians of the runs' medians. */
     public record Width(double soonest, double latest) {}
@@ -59,10 +69,20 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
      * @param moveUs   of each further move: asked for, granted and ended.
      */
     public record Cost(
-            String state, int chunks, int extentManagers, double periodMs, double planMs, double walksMs, double indexMs,
-            double sliceMs, double floorMs, double moveUs, long garbageBytes) {}
+            String state,
+            int chunks,
+            int extentManagers,
+            double periodMs,
+            double planMs,
+            double walksMs,
+            double indexMs,
+            double sliceMs,
+            double floorMs,
+            double moveUs,
+            long garbageBytes) {}
 
-    private record Row(String title, Outcome outcome, @Nullable Long idleBytes) {}
+    private record Row(
+            String title, Outcome outcome, @Nullable Long idleBytes) {}
 
     @Override
     public boolean hasFailed() {
@@ -78,7 +98,8 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
 
     private String balanceText() {
         final List<Row> rows = new ArrayList<>();
-        rows.add(new Row("target", new Outcome(targets.moved, targets.fullest, targets.emptiest, targets.periods, 0, 0, 0), 0L));
+        rows.add(new Row(
+                "target", new Outcome(targets.moved, targets.fullest, targets.emptiest, targets.periods, 0, 0, 0), 0L));
         for (final Balance each : balance) {
             rows.add(new Row(each.scenario, each.stowage, each.idleBytes));
             each.naive.forEach((rule, outcome) -> rows.add(new Row("- " + rule, outcome, null)));
@@ -93,9 +114,11 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
                 .column("not drained", each -> gib(each.outcome.undrainedBytes()))
                 .column("then idle", each -> each.idleBytes == null ? null : gib(each.idleBytes))
                 .column("less spread", each -> each.outcome.lessSpread())
-                .column("", each -> each.idleBytes == null || each.equals(rows.getFirst())
-                        ? null
-                        : Numbers.verdict(targets.areMetBy(each.outcome) && each.idleBytes == 0))
+                .column(
+                        "",
+                        each -> each.idleBytes == null || each.equals(rows.getFirst())
+                                ? null
+                                : Numbers.verdict(targets.areMetBy(each.outcome) && each.idleBytes == 0))
                 .text();
     }
 

@@ -47,7 +47,8 @@ final class Truth {
     private void addNode(final int node, final int rack) {
         for (int i = 0; i < shape.chunks(); i++) {
             final int index = chunks.size();
-            chunks.add(new Chunk(index, node, rack, (shape.unitExtents() * Shape.EXTENT_BYTES) << (index % shape.sizes())));
+            chunks.add(new Chunk(
+                    index, node, rack, (shape.unitExtents() * Shape.EXTENT_BYTES) << (index % shape.sizes())));
         }
     }
 
@@ -129,7 +130,8 @@ final class Truth {
 
     /** What each chunk should store: all are equally full, but a rack holds no more than one segment of each extent. */
     double[] targets() {
-        final double total = (double) chunks.stream().mapToLong(each -> each.storedBytes).sum();
+        final double total =
+                (double) chunks.stream().mapToLong(each -> each.storedBytes).sum();
         final double[] racks = new double[shape.racks() + 1];
         staying().forEach(chunk -> racks[chunk.rack] += (double) chunk.capacityBytes);
         final double most = total / shape.width();
@@ -142,20 +144,25 @@ final class Truth {
         }
         final double level = rest / capacity;
         return chunks.stream()
-                .mapToDouble(each -> each.leaves ? 0 : Math.min(level, most / racks[each.rack]) * (double) each.capacityBytes)
+                .mapToDouble(each ->
+                        each.leaves ? 0 : Math.min(level, most / racks[each.rack]) * (double) each.capacityBytes)
                 .toArray();
     }
 
     /** The least that must move: what chunks store beyond their targets. */
     double lowerBoundBytes() {
         final double[] targets = targets();
-        return chunks.stream().mapToDouble(each -> Math.max(0, (double) each.storedBytes - targets[each.index])).sum();
+        return chunks.stream()
+                .mapToDouble(each -> Math.max(0, (double) each.storedBytes - targets[each.index]))
+                .sum();
     }
 
     /** What the chunks that stay store, over their targets. */
     DoubleSummaryStatistics fills() {
         final double[] targets = targets();
-        return staying().mapToDouble(each -> (double) each.storedBytes / targets[each.index]).summaryStatistics();
+        return staying()
+                .mapToDouble(each -> (double) each.storedBytes / targets[each.index])
+                .summaryStatistics();
     }
 
     Stream<Chunk> staying() {
@@ -163,7 +170,10 @@ final class Truth {
     }
 
     long undrainedBytes() {
-        return chunks.stream().filter(each -> each.leaves).mapToLong(each -> each.storedBytes).sum();
+        return chunks.stream()
+                .filter(each -> each.leaves)
+                .mapToLong(each -> each.storedBytes)
+                .sum();
     }
 
     /** Extents of which more segments share a rack or a node than at first. */
@@ -178,7 +188,10 @@ final class Truth {
         int pairs = 0;
         for (int i = 0; i < extent.segments.size(); i++) {
             for (int j = 0; j < i; j++) {
-                pairs += domain.applyAsInt(extent.segments.get(i).chunk) == domain.applyAsInt(extent.segments.get(j).chunk) ? 1 : 0;
+                pairs += domain.applyAsInt(extent.segments.get(i).chunk)
+                                == domain.applyAsInt(extent.segments.get(j).chunk)
+                        ? 1
+                        : 0;
             }
         }
         return pairs;

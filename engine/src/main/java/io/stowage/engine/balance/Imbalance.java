@@ -125,10 +125,12 @@ public final class Imbalance {
     long gainsBelow(final long target) {
         final long endPpm = config.value(Setting.BALANCE_END_PPM);
         if (bound > 0 && surplus <= ConfigTable.share(held, endPpm)) {
-            // A bound domain lacks the last few extents, and the chunks with a surplus may have none of these. Others take that surplus, and pass on what they can.
+            // A bound domain lacks the last few extents, and the chunks with a surplus may have none of these. Others
+            // take that surplus, and pass on what they can.
             return target + ConfigTable.share(target, endPpm);
         }
-        // What many chunks took beyond their targets would be missing at the one that is filled last, and would have to move again.
+        // What many chunks took beyond their targets would be missing at the one that is filled last, and would have to
+        // move again.
         return isAnyShort && toGo == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
     }
 
