@@ -11,6 +11,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RebalanceQueryEncoder;
 import io.stowage.codecs.RebalanceWindowEncoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.RulesLevel;
 import java.time.Instant;
@@ -177,6 +178,36 @@ class BalanceTest {
             share.forEach((chunk, segments) -> sums.merge(chunk, segments, Long::sum));
         }
         assertThat(sums).isEqualTo(Map.of(1, 15L, 2, 15L, 3, 15L, 4, 15L));
+    }
+
+    @Test
+    void shouldTellNoMoreToWhoWaitsForASlot() {
+        for (int i = 0; i < 300; i++) {
+            fleet.chunk("z", "r" + i, 100, i < 280 ? 90 : 0);
+        }
+        fleet.report();
+        fleet.setConfig(ConfigKey.MOVE_SLOTS_PER_CHUNK, 1);
+        final int source = fleet.period().keySet().iterator().next();
+        fleet.balance(source);
+
+        assertThat(fleet.balance(source).result()).isEqualTo(ResultCode.NO_SLOT);
+        assertThat(fleet.beat(MoveFixture.EM, true)).isEmpty();
+        fleet.endAll(MoveFixture.EM);
+        fleet.balance(source);
+        assertThat(fleet.beat(MoveFixture.EM, true)).hasSize(280 - 256);
+    }
+
+    @Test
+    void shouldPlanEarlyForAChunkThatComesBack() {
+        rackJoins();
+        fleet.maintenance(1, true);
+        fleet.beat(MoveFixture.EM, true);
+        fleet.seconds(1);
+        assertThat(fleet.beat(MoveFixture.EM, true)).containsOnlyKeys(2, 3, 4);
+
+        fleet.maintenance(1, false);
+        fleet.seconds(15);
+        assertThat(fleet.beat(MoveFixture.EM, true)).containsKey(1);
     }
 
     @Test

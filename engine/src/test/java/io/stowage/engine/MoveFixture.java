@@ -69,7 +69,7 @@ final class MoveFixture extends EngineFixture {
     }
 
     int chunk(final String zone, final String rack, final int size, final int segments) {
-        final String ip = "10.0.0." + ++chunks;
+        final String ip = "10.0." + ++chunks / 250 + "." + (chunks % 250 + 1);
         registerNode(ip, "n" + chunks, zone, rack);
         registerChunk(ip, 10_000);
         keepAlive(chunks, 1, -1, size * EXTENT, 0);

@@ -22,6 +22,7 @@ final class ModelLedger {
     private final int[] receiving;
     private long version;
     private boolean isLate;
+    private boolean hasNews = true;
 
     /** Sends the first report. */
     ModelLedger(final ModelCluster cluster, final int owner, final Sender sender) {
@@ -45,6 +46,11 @@ final class ModelLedger {
 
     void began(final Chunk destination) {
         receiving[destination.index]++;
+        hasNews = true;
+    }
+
+    void wrote() {
+        hasNews = true;
     }
 
     /** A copy has ended that was granted under a space version. */
@@ -54,6 +60,7 @@ final class ModelLedger {
         final boolean isSourceReported = segment.version < current;
         final boolean isDestinationReported = grantedUnder < current;
         receiving[destination.index]--;
+        hasNews = true;
         cluster.truth.move(segment, destination);
         segment.version = grantedUnder;
         if (!cluster.scenario.has(Trait.NO_DELTAS)) {
@@ -70,7 +77,12 @@ final class ModelLedger {
         }
     }
 
+    /** One that would repeat the last is left out: a thousand of them a period would take most of the run. */
     private void report() {
+        if (!hasNews) {
+            return;
+        }
+        hasNews = false;
         final long reported = ++version;
         final int[] rx = receiving.clone();
         final int[] held = cluster.truth.counts(owner);

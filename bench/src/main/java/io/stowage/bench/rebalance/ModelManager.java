@@ -163,6 +163,7 @@ final class ModelManager {
         local.allocated().items().next().chunks().forEach(each -> places.add(cluster.chunk(each.chunk())));
         final Extent extent = new Extent(index, shape.segmentBytes());
         cluster.truth.add(extent, places);
+        ledger.wrote();
         extent.segments.forEach(each -> each.version = ledger.version());
     }
 }

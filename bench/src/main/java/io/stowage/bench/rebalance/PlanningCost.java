@@ -1,6 +1,7 @@
 package io.stowage.bench.rebalance;
 
 import com.sun.management.ThreadMXBean;
+import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Sessions;
@@ -49,16 +50,31 @@ final class PlanningCost implements AutoCloseable {
     private final EndRepositionsEncoder end = new EndRepositionsEncoder();
     private final LocalEngine.Observer deaf = new LocalEngine.Observer() {};
     private final long[] floorRows;
+    private final State state;
     private final int filled;
     private int nextSource;
+
+    /** What the cluster does. */
+    enum State {
+        IDLE("idle"),
+        WAITING("balancing, all slots in use"),
+        FREE("balancing, nobody waits for a slot");
+
+        private final String title;
+
+        State(final String title) {
+            this.title = title;
+        }
+    }
 
     private record Period(
             long planNs, long walksNs, long indexNs, long longestNs, long moveNs, long floorNs, long garbageBytes) {}
 
     /** While balancing, the last hundredth of the chunks is empty, so that all others have something to give. */
-    private PlanningCost(final int chunks, final boolean isBalancing) {
+    private PlanningCost(final int chunks, final State state) {
         shape = new FleetShape(chunks);
-        filled = isBalancing ? chunks - chunks / 100 : chunks;
+        this.state = state;
+        filled = state != State.IDLE ? chunks - chunks / 100 : chunks;
         floorRows = new long[chunks * MANAGERS * ROW_LONGS];
         Arrays.fill(floorRows, 1);
         local = BenchFleet.start(
@@ -70,15 +86,15 @@ final class PlanningCost implements AutoCloseable {
         managers.forEach(this::report);
     }
 
-    static Cost of(final int chunks, final boolean isBalancing, final int periods) {
-        try (PlanningCost cost = new PlanningCost(chunks, isBalancing)) {
+    static Cost of(final int chunks, final State state, final int periods) {
+        try (PlanningCost cost = new PlanningCost(chunks, state)) {
             // The first half warms up.
             final List<Period> all = IntStream.range(0, 2 * periods)
                     .mapToObj(cost::period)
                     .toList()
                     .subList(periods, 2 * periods);
             return new Cost(
-                    isBalancing ? "balancing" : "idle",
+                    state.title,
                     chunks,
                     MANAGERS,
                     Numbers.median(all, each -> (double) (each.planNs + each.walksNs + each.indexNs)) / 1e6,
@@ -124,11 +140,15 @@ final class PlanningCost implements AutoCloseable {
             longestNs = Math.max(longestNs, ns);
             walksNs += ns;
         }
-        walksNs += beat(0, (HEARTBEATS - 1) * MANAGERS);
         // The first period only tells the engine that there are extent managers which take moves.
         final boolean moves = filled < shape.chunks() && number > 0;
         final long indexNs = moves ? move(1) : 0;
         final long moveNs = moves ? move(Math.min(MOVES, filled / 10)) : 0;
+        if (moves && state == State.WAITING) {
+            takeAllSlots();
+        }
+        walksNs += beat(0, (HEARTBEATS - 1) * MANAGERS);
+        endAll();
         final long garbageBytes = threads.getCurrentThreadAllocatedBytes() - garbageBefore;
         return new Period(planNs, walksNs, indexNs, Math.max(longestNs, indexNs), moveNs, floor(), garbageBytes);
     }
@@ -150,17 +170,7 @@ final class PlanningCost implements AutoCloseable {
         final Sender manager = managers.getFirst();
         final long startNs = threads.getCurrentThreadCpuTime();
         for (int i = 0; i < count; i++) {
-            nextSource = (nextSource + 1) % filled;
-            final ReserveForRepositionWriter request = local.reposition(manager, 1, RepositionKind.MIGRATE);
-            request.takeSlots();
-            request.item(BenchFleet.THICK, nextSource + 1)
-                    .replicas((short) Shape.REPLICAS)
-                    .forBalance(BooleanType.TRUE);
-            request.source((nextSource + 1) % filled + 1);
-            request.source((nextSource + 2) % filled + 1);
-            local.submit(request.encodedLength());
-            final ReserveForRepositionReplyDecoder.ItemsDecoder item =
-                    local.repositioned().items().next();
+            final ReserveForRepositionReplyDecoder.ItemsDecoder item = ask(manager);
             // In a small cluster, the few empty chunks may all be in the racks of siblings.
             local.require(item.reason() == Reason.SIBLINGS_IN_THE_WAY ? ResultCode.OK : item.result());
             final long number = item.reposition();
@@ -168,6 +178,38 @@ final class PlanningCost implements AutoCloseable {
             local.submit(end.encodedLength(), deaf);
         }
         return (threads.getCurrentThreadCpuTime() - startNs) / count;
+    }
+
+    /** Each asks until it has to wait. */
+    private void takeAllSlots() {
+        for (int i = 0; i < MANAGERS; i++) {
+            int asked = 0;
+            while (ask(managers.get(i)).result() != ResultCode.NO_SLOT) {
+                if (++asked > filled) {
+                    throw new BenchException("moves never have to wait for a slot");
+                }
+            }
+        }
+    }
+
+    private void endAll() {
+        for (int i = 0; i < MANAGERS; i++) {
+            local.begin(end, managers.get(i)).endedCount(1).next().first(0).last(Long.MAX_VALUE);
+            local.submit(end.encodedLength(), deaf);
+        }
+    }
+
+    private ReserveForRepositionReplyDecoder.ItemsDecoder ask(final Sender manager) {
+        nextSource = (nextSource + 1) % filled;
+        final ReserveForRepositionWriter request = local.reposition(manager, 1, RepositionKind.MIGRATE);
+        request.takeSlots();
+        request.item(BenchFleet.THICK, nextSource + 1)
+                .replicas((short) Shape.REPLICAS)
+                .forBalance(BooleanType.TRUE);
+        request.source((nextSource + 1) % filled + 1);
+        request.source((nextSource + 2) % filled + 1);
+        local.submit(request.encodedLength());
+        return local.repositioned().items().next();
     }
 
     /** The time to look at as many rows as the engine has, one after the other. */

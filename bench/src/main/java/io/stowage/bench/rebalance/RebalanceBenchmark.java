@@ -16,8 +16,8 @@ public final class RebalanceBenchmark {
     public static RebalanceReport run(final boolean isQuick, final long seed, final PrintStream progress) {
         // First, while the compiler has seen nothing but this cluster.
         progress.println("the cost of a period");
-        final List<Cost> cost = Stream.of(false, true)
-                .map(isBalancing -> PlanningCost.of(isQuick ? 200 : 10_000, isBalancing, isQuick ? 2 : 20))
+        final List<Cost> cost = Stream.of(PlanningCost.State.values())
+                .map(state -> PlanningCost.of(isQuick ? 200 : 10_000, state, isQuick ? 2 : 20))
                 .toList();
         final List<Balance> balance = new BalanceRuns(isQuick, seed).run(progress);
         progress.println("ranges for the end");

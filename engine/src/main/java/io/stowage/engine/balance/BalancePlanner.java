@@ -6,6 +6,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
@@ -27,6 +28,8 @@ import java.util.function.IntPredicate;
 public final class BalancePlanner {
     /** Keeps a product with the largest extent size within a long. */
     private static final long MOST_REFUSALS = 1 << 20;
+
+    private static final int EARLY_PLANS_PER_PERIOD = 4;
 
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -65,6 +68,10 @@ public final class BalancePlanner {
         if (isOpen != steering.is(Field.WAS_OPEN)) {
             steering.set(Field.IS_DUE, true);
         }
+        if (cluster.count(Count.ELIGIBLE) > steering.get(Field.ELIGIBLE)) {
+            steering.set(Field.IS_ANY_BACK, true);
+        }
+        steering.set(Field.ELIGIBLE, cluster.count(Count.ELIGIBLE));
         steering.set(Field.WAS_OPEN, isOpen);
         steering.set(Field.TICK_AT, activeMs);
         if (steering.is(Field.CURSOR) || begins(activeMs)) {
@@ -73,11 +80,14 @@ public final class BalancePlanner {
     }
 
     private boolean begins(final long activeMs) {
-        if (!steering.is(Field.IS_DUE)
-                && activeMs - steering.get(Field.PLANNED_AT) < config.value(Setting.BALANCE_PERIOD_MS)) {
+        // A chunk that is away whenever a plan is made would never have its turn.
+        final boolean isEarly = steering.is(Field.IS_ANY_BACK) && steering.is(Field.HAS_MOVES);
+        final long periodMs = config.value(Setting.BALANCE_PERIOD_MS) / (isEarly ? EARLY_PLANS_PER_PERIOD : 1);
+        if (!steering.is(Field.IS_DUE) && activeMs - steering.get(Field.PLANNED_AT) < periodMs) {
             return false;
         }
         steering.set(Field.IS_DUE, false);
+        steering.set(Field.IS_ANY_BACK, false);
         steering.set(Field.HAS_MOVES, false);
         steering.set(Field.PLANNED_AT, activeMs);
         return true;

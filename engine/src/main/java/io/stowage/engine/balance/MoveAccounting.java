@@ -59,6 +59,11 @@ public final class MoveAccounting {
                 && rules.isOpen(nowMs);
     }
 
+    /** A move for balance was answered. */
+    public void answered(final int em, final ResultCode result) {
+        ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);
+    }
+
     /** A move off a chunk was granted. */
     public void granted(final int chunk, final int tier, final long bytes) {
         plan.add(chunk, tier, OfTier.LEAVING, bytes);

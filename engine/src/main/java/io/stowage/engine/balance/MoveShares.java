@@ -62,6 +62,11 @@ public final class MoveShares {
     }
 
     private void walk(final int em, final EmHeartbeatReplyEncoder.MovesEncoder moves) {
+        if (ems.mover(em, Mover.PLAN) == plan() && ems.mover(em, Mover.IS_WAITING) != 0) {
+            // Most of a large plan cannot be moved within its period: telling it would be work for nothing.
+            return;
+        }
+        ems.mover(em, Mover.IS_WAITING, 0);
         int row = (int) ems.mover(em, Mover.NEXT_ROW) - 1;
         // A walk that a plan has overtaken goes on, or its last rows would never have their turn.
         if (row == RowTable.NONE && ems.mover(em, Mover.PLAN) != plan()) {

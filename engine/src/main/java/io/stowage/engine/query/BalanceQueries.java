@@ -32,6 +32,9 @@ import java.util.function.IntPredicate;
 
 /** What balance would move, and why it runs or not: planned anew for each answer, so it looks at every chunk. */
 final class BalanceQueries {
+    /** What one plan leaves undone waits for the next, and the last one finds that all is done. */
+    private static final int TAIL_PERIODS = 4;
+
     private final Replies replies;
     private final ConfigTable config;
     private final SteeringTable steering;
@@ -112,13 +115,12 @@ final class BalanceQueries {
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         final long movedBytes = pools.run(pool, tier, Run.MOVED_BYTES);
         final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.underWay();
-        // What one plan leaves undone waits for the next, and the last one finds that all is done.
         time.find(
                 leftBytes,
                 movedBytes,
                 rules.runningMs(pool, tier),
                 imbalance.rounds(),
-                2 * config.value(Setting.BALANCE_PERIOD_MS));
+                TAIL_PERIODS * config.value(Setting.BALANCE_PERIOD_MS));
         row.toMoveBytes(imbalance.surplus())
                 .underWayBytes(imbalance.underWay())
                 .movedBytes(movedBytes)

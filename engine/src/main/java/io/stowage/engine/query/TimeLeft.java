@@ -11,8 +11,8 @@ final class TimeLeft {
     /** One part in so many must have moved before the speed is believed. */
     private static final int TELLING_SHARE = 20;
 
-    /** Copies may become twice as fast or slow, and the speed so far may be off by a quarter. */
-    private static final double MARGIN = 2.5;
+    /** Copies may become twice as fast or slow, and the speed so far may be off by half. */
+    private static final double MARGIN = 3;
 
     /** The last few segments may take one part in so many of the time so far, however little they are. */
     private static final int TAIL_SHARE = 10;

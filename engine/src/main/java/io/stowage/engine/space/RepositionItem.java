@@ -253,6 +253,9 @@ public final class RepositionItem extends ReservationItem {
         } else {
             place(em, version, timestampMs);
         }
+        if (purpose == MovePurpose.BALANCE) {
+            moves.answered(em, result());
+        }
         if (purpose != null && isGranted()) {
             moves.granted(replace, SpaceClass.tier(spaceClass), segmentBytes);
         } else if (purpose == MovePurpose.BALANCE || (purpose != null && chunks.isRemoving(replace))) {

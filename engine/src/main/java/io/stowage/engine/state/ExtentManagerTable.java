@@ -192,6 +192,8 @@ public final class ExtentManagerTable extends RowTable {
         PLAN,
         /** Its space row with which the next heartbeat goes on, + 1. */
         NEXT_ROW,
+        /** Its last move for balance found no slot, so it has enough to do. */
+        IS_WAITING,
         /** When a move off a REMOVING chunk was last refused, by the clock without pauses, milliseconds. */
         REFUSED_AT,
         /** Id of that chunk; 0: there was no refusal. */

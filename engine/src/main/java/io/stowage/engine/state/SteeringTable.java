@@ -17,6 +17,10 @@ public final class SteeringTable extends RowTable {
         PLANNED_AT,
         /** An operator has changed something: the next tick plans. */
         IS_DUE,
+        /** Chunks that took segments at the last tick. */
+        ELIGIBLE,
+        /** One has come back since the newest plan. */
+        IS_ANY_BACK,
         /** The newest plan wants anything moved. */
         HAS_MOVES,
         TICK_AT,
