@@ -39,6 +39,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 .listener(keeper);
         client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
         clock = session.nanoClock();
+        client.protocol().repositions().maxRunning(context.maxCopies);
         if (context.balances) {
             keeper.balance(client.protocol());
         }
@@ -175,6 +176,7 @@ public final class ExtentKeeper implements AutoCloseable {
         private long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
         private Consumer<Chunk> chunkListener = _ -> {};
         private boolean balances = true;
+        private int maxCopies = 16;
 
         /**
          * The rest has defaults.
@@ -211,6 +213,20 @@ public final class ExtentKeeper implements AutoCloseable {
                 throw new IllegalArgumentException("an interval is positive, found " + intervalNs + " ns");
             }
             compareIntervalNs = intervalNs;
+            return this;
+        }
+
+        /**
+         * How many calls of {@link Disks#copy} run at once, at most. What waits for its turn holds no slot, and lets writes pass.
+         *
+         * @param copies default: 16. Fewer where each holds a whole segment in memory; more where daemons copy among themselves, and the cluster is large.
+         * @return this.
+         */
+        public Context maxCopies(final int copies) {
+            if (copies < 1) {
+                throw new IllegalArgumentException("at least 1 copy has to run at a time, found " + copies);
+            }
+            maxCopies = copies;
             return this;
         }
 

@@ -7,7 +7,6 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -76,12 +75,20 @@ public final class RepositionQueue {
     private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
-    private final ArrayDeque<Freed> freed = new ArrayDeque<>();
+    
+    /** A set, so that news do not pile up while no more segments may run. */
+    private final SequencedSet<Freed> freed = new LinkedHashSet<>();
+
     /** Segments that are missing, whether or not they are being rebuilt, by how many more their extents may lose; the last ones: several. */
     private final int[] missing = new int[3];
 
     /** Segments that are missing, by what they wait for. */
     private final int[] waiting = new int[Wait.values().length];
+
+    private int maxRunning = Integer.MAX_VALUE;
+
+    /** Segments that run, or are asked for and so may run soon. */
+    private int underWay;
 
     private int unrecoverable;
     private long slotsNeeded;
@@ -99,6 +106,18 @@ public final class RepositionQueue {
         this.requests = requests;
         this.running = running;
         this.maxItems = Math.min(BATCH, maxItems);
+    }
+
+    /**
+     * Bounds how many segments of this queue run at once. The others are not asked for, so they hold neither slots nor space.
+     *
+     * @param segments at least 1; default: as many as the server has slots for.
+     */
+    public void maxRunning(final int segments) {
+        if (segments < 1) {
+            throw new IllegalArgumentException("at least 1 segment has to run at a time, found " + segments);
+        }
+        maxRunning = segments;
     }
 
     /**
@@ -201,6 +220,7 @@ public final class RepositionQueue {
 
     /** A segment waits or runs no longer. */
     void onEnd(final Reposition segment, final boolean succeeded) {
+        underWay -= segment.state == State.RUNNING ? 1 : 0;
         leave(segment, succeeded);
         reason(segment, Reason.NONE);
         count(segment, -1);
@@ -244,25 +264,32 @@ public final class RepositionQueue {
             retry();
         }
         int sent = 0;
-        while (!freed.isEmpty() && askAt(freed.element(), nowNs)) {
-            freed.remove();
+        while (room() > 0 && !freed.isEmpty() && askAt(freed.getFirst(), nowNs)) {
+            freed.removeFirst();
             sent++;
         }
-        if (!isTurnUnderWay && !line.isEmpty() && ask(first(line, maxItems), 0, nowNs)) {
+        if (room() > 0 && !isTurnUnderWay && !line.isEmpty() && ask(first(line, room()), 0, nowNs)) {
             isTurnUnderWay = true;
             sent++;
         }
         return sent;
     }
 
+    /** How many a request may ask for now: all of them may be granted. */
+    private int room() {
+        return Math.min(maxItems, maxRunning - underWay);
+    }
+
     /** Those that were stuck longest, and the first of those that wait for slots, get another turn. */
     private void retry() {
-        for (final Reposition each : first(blocked, RETRIES)) {
+        // Under a low bound, requests are small: more retries would take all their turns.
+        final int retries = Math.min(RETRIES, maxRunning);
+        for (final Reposition each : first(blocked, retries)) {
             take(each);
             lineUp(each);
         }
-        lineUp(stuck, RETRIES);
-        lineUp(stuckMoves, RETRIES);
+        lineUp(stuck, retries);
+        lineUp(stuckMoves, retries);
         parked.wake(this::lineUp);
     }
 
@@ -296,8 +323,15 @@ public final class RepositionQueue {
     private boolean askAt(final Freed there, final long nowNs) {
         final TreeSet<Reposition> readable = blockedAt.get(there.chunk);
         final List<Reposition> items =
-                first(readable == null ? blocked : readable, Math.min(maxItems, there.slots + LOOK_AHEAD));
-        return items.isEmpty() || ask(items, there.chunk, nowNs);
+                first(readable == null ? blocked : readable, Math.min(room(), there.slots + LOOK_AHEAD));
+        return items.isEmpty() || (!yieldsToLine(items.getFirst()) && ask(items, there.chunk, nowNs));
+    }
+
+    /** Under a bound, a segment that runs keeps another from running, wherever their slots are. */
+    private boolean yieldsToLine(final Reposition segment) {
+        return maxRunning != Integer.MAX_VALUE
+                && !line.isEmpty()
+                && line.first().order >> AGE_BITS < segment.order >> AGE_BITS;
     }
 
     /**
@@ -329,6 +363,7 @@ public final class RepositionQueue {
             each.state = State.ASKED;
         }
         asked.put(correlationId, new Asked(items, chunk));
+        underWay += items.size();
         return true;
     }
 
@@ -374,6 +409,7 @@ public final class RepositionQueue {
                     reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
             if (segment.refusal == ResultCode.OK) {
                 segment.granted(version, items);
+                underWay++;
                 if (segment.number <= 0) {
                     // Granted by a server that gives no numbers.
                     segment.number = running.addOwn(
@@ -450,6 +486,7 @@ public final class RepositionQueue {
 
     private Asked end(final long correlationId) {
         final Asked request = asked.remove(correlationId);
+        underWay -= request.items.size();
         isTurnUnderWay &= request.chunk != 0;
         return request;
     }

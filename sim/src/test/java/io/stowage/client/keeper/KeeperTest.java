@@ -20,6 +20,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
 import java.io.IOException;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -58,6 +59,26 @@ class KeeperTest {
         store.pass(15_000);
         assertThat(disk.files).isEmpty();
         store.awaitOrder();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void shouldRunNoMoreCopiesThanItsBoundAndHoldNoOtherSlots(final int bound) {
+        store.protocol.repositions().maxRunning(bound);
+        final List<Extent> extents = store.fill(40, REPLICAS);
+        final IntSummaryStatistics copying = new IntSummaryStatistics();
+        store.disks.of(2).refusesReads = true;
+
+        store.disks.of(1).isUp = false;
+        store.await("all is rebuilt", () -> {
+            copying.accept((int) extents.stream()
+                    .filter(extent -> store.keeper.isCopying(extent.id()))
+                    .count());
+            assertThat(store.queries().recovery()).allMatch(row -> row.repositions() <= bound);
+            return store.table.extentsOn(1).isEmpty();
+        });
+
+        assertThat(copying.getMax()).isEqualTo(bound);
     }
 
     @Test
