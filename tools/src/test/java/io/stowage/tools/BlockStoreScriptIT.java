@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.faults.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,11 +44,48 @@ class BlockStoreScriptIT {
                 assertThat(curl(start == 1 ? "PUT" : "GET", orders + "/second/8m/Thick"))
                         .contains("disk 1024M THIN", "second 8M THICK");
                 assertThat(curl("PUT", orders + "/third/lots")).contains("write a size as in 512M");
+                assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("too few chunks have the space");
+                assertThat(curl("GET", orders)).doesNotContain("fourth");
+                startVolumesAgain(command);
             } finally {
                 script.toHandle().destroy();
                 script.waitFor();
             }
             assertThat(parts).hasSizeGreaterThanOrEqualTo(8).noneMatch(ProcessHandle::isAlive);
+        }
+    }
+
+    private void startVolumesAgain(final ProcessBuilder all) throws IOException, InterruptedException {
+        final Path pid = directory.resolve("volumes.pid");
+        final ProcessBuilder command = all.command("../examples/blockstore", directory.toString(), "volumes");
+        assertThat(command.start().inputReader(StandardCharsets.UTF_8).readLine())
+                .contains("volumes still runs");
+        final ProcessHandle old =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+        old.destroy();
+        old.onExit().join();
+        command.environment().put("_JAVA_OPTIONS", "-Xmx30m");
+        final Process again = command.start();
+        try {
+            assertThat(again.inputReader(StandardCharsets.UTF_8).lines().anyMatch(line -> line.startsWith("serves")))
+                    .isTrue();
+            assertThat(pid).hasContent(String.valueOf(again.pid()));
+
+            askFor32MiB(again);
+            assertThat(again.exitValue()).as("it is out of memory").isEqualTo(3);
+        } finally {
+            again.destroy();
+            again.waitFor();
+        }
+    }
+
+    /** NBD's handshake for the export "disk", and a read. */
+    private void askFor32MiB(final Process service) throws IOException, InterruptedException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            final String handshake = "00000001" + "49484156454f5054" + "00000007" + "0000000a" + "000000046469736b0000";
+            final String read = "25609513" + "00".repeat(20) + "02000000";
+            socket.getOutputStream().write(HexFormat.of().parseHex(handshake + read));
+            assertThat(service.waitFor(60, TimeUnit.SECONDS)).isTrue();
         }
     }
 

@@ -92,8 +92,16 @@ final class Daemons implements Disks {
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {
-        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+        final var sent = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        return sent.copy()
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        Errors.endIfOutOfMemory(failure);
+                        // Else a request to a daemon that hangs would keep its bytes in memory.
+                        sent.cancel(true);
+                    }
+                })
                 .thenApply(answer -> switch (answer.statusCode()) {
                     case HttpURLConnection.HTTP_OK -> answer;
                     case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 
 /** The JDK's web server, as both programs use it. */
 final class Http {
-    /** Gives the body of the answer, or throws. */
+    /** Gives the body of the answer, or the rest of one that it has begun; or throws. */
     interface Handler {
         byte[] answer(HttpExchange request) throws IOException, InterruptedException;
     }
@@ -37,7 +37,9 @@ final class Http {
                 body = text(failure + "\n");
             }
             try (request) {
-                request.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+                if (request.getResponseCode() < 0) {
+                    request.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+                }
                 request.getResponseBody().write(body);
             }
         });

@@ -47,7 +47,7 @@ public final class StorageDaemon {
                         .channel(args[0])
                         .secretsFile(Path.of(args[1]))
                         .incarnation(System.currentTimeMillis())
-                        .errorHandler(error -> System.err.println(error.getMessage())))
+                        .errorHandler(Errors::tell))
                 .registration(new ChunkRegistration(args[4], args[5], "zone-1", rack, "", port, "", 0, 0))
                 .directory(directory)
                 .probe(this::measure));
@@ -62,6 +62,7 @@ public final class StorageDaemon {
             System.err.println("usage: StorageDaemon datagram:HOST:5708 SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
             System.exit(2);
         }
+        Errors.watchThreads();
         try {
             new StorageDaemon(args).keepAlive();
         } catch (final StowageException | IOException | IllegalArgumentException failure) {

@@ -5,6 +5,9 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.codecs.Provision;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -13,7 +16,7 @@ import java.util.Locale;
  *
  * <pre>
  *  PUT    /NAME/10G         creates a thin volume
- *  PUT    /NAME/10G/thick   creates a thick one
+ *  PUT    /NAME/10G/thick   creates a thick one, and tells how far it is
  *  DELETE /NAME
  *  GET    /                 lists the volumes, and what the keeper has still to do
  * </pre>
@@ -27,6 +30,7 @@ public final class VolumeService {
             System.err.println("usage: VolumeService aeron:udp?endpoint=HOST:5707 SECRETS ID TABLE NBD-PORT HTTP-PORT");
             System.exit(2);
         }
+        Errors.watchThreads();
         try {
             final SessionContext session = new SessionContext()
                     .channel(args[0])
@@ -34,7 +38,7 @@ public final class VolumeService {
                     .embeddedDriver(true)
                     .senderId(Integer.parseInt(args[2]))
                     .incarnation(System.currentTimeMillis())
-                    .errorHandler(error -> System.err.println(error.getMessage()));
+                    .errorHandler(Errors::tell);
             final Volumes volumes = new Volumes(session, new Table(Path.of(args[3])));
             NbdServer.start(Integer.parseInt(args[4]), volumes);
             Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> answer(volumes, request));
@@ -52,7 +56,10 @@ public final class VolumeService {
         final String method = request.getRequestMethod();
         final String provision = words.length > 2 ? words[2].toUpperCase(Locale.ROOT) : "THIN";
         if (method.equals("PUT") && words.length > 1 && provision.matches("THIN|THICK")) {
-            volumes.create(words[0], Volume.parseSize(words[1]), Provision.valueOf(provision));
+            final Volume volume = volumes.create(words[0], Volume.parseSize(words[1]), Provision.valueOf(provision));
+            if (volume.provision() == Provision.THICK) {
+                fill(volumes, volume, request);
+            }
         } else if (method.equals("DELETE")) {
             volumes.delete(words[0]);
         } else if (!method.equals("GET")) {
@@ -63,5 +70,24 @@ public final class VolumeService {
             page.append(volume.name() + " " + (volume.bytes() >> 20) + "M " + volume.provision() + "\n");
         }
         return Http.text(page.append(volumes.status()).append('\n').toString());
+    }
+
+    /** Takes long, so the answer begins now. It goes on if the client leaves: a PrintStream does not throw. */
+    private static void fill(final Volumes volumes, final Volume volume, final HttpExchange request)
+            throws IOException, InterruptedException {
+        request.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+        final PrintStream progress = new PrintStream(request.getResponseBody(), true, StandardCharsets.UTF_8);
+        progress.println(volume.name() + " has its space, and can be used; its segments are being written");
+        long toldTenths = 0;
+        for (long offset = 0; offset < volume.bytes(); offset += Volume.EXTENT_BYTES) {
+            volumes.write(volume, offset, new byte[0]);
+            final long tenths = 10 * offset / volume.bytes();
+            if (tenths > toldTenths) {
+                toldTenths = tenths;
+                progress.println(10 * tenths + " %");
+            }
+            // The lock is not fair: let other requests have it.
+            Thread.sleep(1);
+        }
     }
 }

@@ -30,6 +30,12 @@ final class Volumes {
     private static final int REPLICAS_FOR_A_WRITE = 2;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
 
+    /** A copy passes through this process, and takes about three times its segment: 100 MiB for all. */
+    private static final int MAX_COPIES = 8;
+
+    /** So much of a thick volume is asked for at once. */
+    private static final long ALLOCATION_BYTES = 64L * Volume.EXTENT_BYTES;
+
     private final Table table;
     private final Daemons daemons;
     private final ExtentKeeper keeper;
@@ -38,6 +44,7 @@ final class Volumes {
         this.table = table;
         daemons = new Daemons(session.senderId());
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons)
+                .maxCopies(MAX_COPIES)
                 // Much more often than a large store would: whoever tries this one wants to see it happen.
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .compareIntervalNs(TimeUnit.SECONDS.toNanos(10)));
@@ -59,10 +66,14 @@ final class Volumes {
         return keeper.status();
     }
 
-    /** A thin volume gets each extent with its first write, a thick one all now. Asked again, it completes what a crash has left half done. */
-    synchronized void create(final String name, final long bytes, final Provision provision)
+    /**
+     * A thin volume gets each extent with its first write, a thick one all now: if there is no room for all, nothing is left of it. Asked again, it completes what a
+     * crash has left half done.
+     */
+    synchronized Volume create(final String name, final long bytes, final Provision provision)
             throws IOException, InterruptedException {
-        if (!table.volumes().containsKey(name)) {
+        final boolean isNew = !table.volumes().containsKey(name);
+        if (isNew) {
             Thread.sleep(1);
             table.add(new Volume(System.currentTimeMillis(), name, bytes, provision));
         }
@@ -70,9 +81,18 @@ final class Volumes {
         if (volume.bytes() != bytes || volume.provision() != provision) {
             throw new IllegalStateException("there is another volume " + name + "; delete it first");
         }
-        for (long offset = 0; provision == Provision.THICK && offset < bytes; offset += Volume.EXTENT_BYTES) {
-            write(volume, offset, new byte[0]);
+        try {
+            for (long offset = 0; provision == Provision.THICK && offset < bytes; offset += ALLOCATION_BYTES) {
+                allocate(volume, offset, Math.min(bytes, offset + ALLOCATION_BYTES), System.nanoTime());
+            }
+        } catch (final StowageException | IOException failure) {
+            if (isNew) {
+                table.delete(volume);
+                deleteExtents();
+            }
+            throw failure;
         }
+        return volume;
     }
 
     synchronized void delete(final String name) throws IOException {
@@ -113,7 +133,7 @@ final class Volumes {
             throws IOException, InterruptedException {
         final long startNs = System.nanoTime();
         if (extent(volume, offset) == null) {
-            allocate(volume, offset, startNs);
+            allocate(volume, offset, offset + 1, startNs);
         }
         for (; ; pause(startNs)) {
             final Extent extent = Objects.requireNonNull(extent(volume, offset));
@@ -123,17 +143,26 @@ final class Volumes {
         }
     }
 
-    private void allocate(final Volume volume, final long offset, final long startNs)
+    /** The extents from one offset to another. */
+    private void allocate(final Volume volume, final long from, final long to, final long startNs)
             throws IOException, InterruptedException {
-        final CompletableFuture<Extent> allocated =
-                keeper.allocate(volume.extentAt(offset), Volume.kind(volume.provision()));
-        while (!allocated.isDone()) {
-            pause(startNs);
+        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        for (long offset = from; offset < to; offset += Volume.EXTENT_BYTES) {
+            asked.add(keeper.allocate(volume.extentAt(offset), Volume.kind(volume.provision())));
+        }
+        final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
+        try {
+            while (!allocated.isDone()) {
+                pause(startNs);
+            }
+        } finally {
+            asked.forEach(each -> each.cancel(false));
         }
         // The volume may have been deleted meanwhile.
         deleteExtents();
+        requireThere(volume);
         if (allocated.isCompletedExceptionally()) {
-            final Throwable cause = allocated.handle((_, failure) -> failure).join();
+            final Throwable cause = allocated.handle((_, failure) -> failure.getCause()).join();
             if (cause instanceof StowageException refused) {
                 throw refused;
             }
@@ -183,10 +212,14 @@ final class Volumes {
     /** Each request polls too: a stream of them could keep {@link #run} from the lock. */
     private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
         keeper.poll();
-        if (table.wasDeleted(volume.extentAt(offset))) {
+        requireThere(volume);
+        return table.extent(volume.extentAt(offset));
+    }
+
+    private void requireThere(final Volume volume) throws IOException {
+        if (table.wasDeleted(volume.extentAt(0))) {
             throw new IOException("volume " + volume.name() + " was deleted");
         }
-        return table.extent(volume.extentAt(offset));
     }
 
     /** Those that are alive first; a silent one may still answer. */

@@ -236,14 +236,18 @@ final class BlockStore implements AutoCloseable {
     }
 
     String ask(final String method, final String path, final int status) {
+        final HttpResponse<String> answer = send(method, path);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+        return answer.body();
+    }
+
+    HttpResponse<String> send(final String method, final String path) {
         try {
-            final HttpResponse<String> answer = http.send(
+            return http.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + 2) + path))
                             .method(method, HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-            return answer.body();
         } catch (final IOException | InterruptedException e) {
             throw new AssertionError("the volume service does not answer: " + said(), e);
         }

@@ -134,9 +134,15 @@ class OperatorsWeekIT {
         void fillUp() {
             assertThat(store.ask("PUT", "/large/1G/thick", HttpURLConnection.HTTP_CONFLICT))
                     .contains("add space");
+            int made = 0;
+            while (store.send("PUT", "/small" + made + "/4M/thick").statusCode() == HttpURLConnection.HTTP_OK) {
+                made++;
+            }
 
             assertThat(finding("POOL_FULL", "").get("hint").asString()).contains("free space");
-            store.ask("DELETE", "/large");
+            for (int i = 0; i < made; i++) {
+                store.ask("DELETE", "/small" + i);
+            }
         }
 
         /** The node that joins after the backup is not in it, and has data by the time of the restore. */
