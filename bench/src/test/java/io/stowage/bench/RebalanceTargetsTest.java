@@ -26,8 +26,7 @@ class RebalanceTargetsTest {
         assertThat(report.get("balance").get(0).get("naive")).hasSize(4);
         assertThat(report.get("ranges"))
                 .hasSize(4)
-                .allSatisfy(each -> assertThat(each.get("inside").asDouble())
-                        .isGreaterThanOrEqualTo(each.get("kind").asString().equals("drain") ? 0.95 : 0.94));
+                .allSatisfy(each -> assertThat(each.get("inside").asDouble()).isGreaterThanOrEqualTo(0.95));
     }
 
     private static void checkBalance(final JsonNode row) {
@@ -38,7 +37,7 @@ class RebalanceTargetsTest {
         assertThat(ours.get("moved").asDouble()).isBetween(0.9, isGuess ? 1.04 : 1.02);
         assertThat(ours.get("fullest").asDouble()).isBetween(1.0, 1.01);
         assertThat(ours.get("emptiest").asDouble()).isBetween(0.98, 1.0);
-        assertThat(ours.get("periods").asInt()).isBetween(1, isGuess || scenario.contains("flapping") ? 8 : 3);
+        assertThat(ours.get("periods").asInt()).isBetween(1, isGuess ? 8 : 3);
         assertThat(ours.get("movedTwiceBytes").asLong()).isLessThanOrEqualTo(isGuess ? 16L << 30 : 0);
         assertThat(row.get("idleBytes").asLong()).isZero();
     }
