@@ -44,7 +44,7 @@ class BlockStoreScriptIT {
                 assertThat(curl(start == 1 ? "PUT" : "GET", orders + "/second/8m/Thick"))
                         .contains("disk 1024M THIN", "second 8M THICK");
                 assertThat(curl("PUT", orders + "/third/lots")).contains("write a size as in 512M");
-                assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("too few chunks have the space");
+                assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("add space");
                 assertThat(curl("GET", orders)).doesNotContain("fourth");
                 startVolumesAgain(command);
             } finally {

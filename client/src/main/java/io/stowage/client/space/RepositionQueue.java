@@ -75,7 +75,7 @@ public final class RepositionQueue {
     private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
-    
+
     /** A set, so that news do not pile up while no more segments may run. */
     private final SequencedSet<Freed> freed = new LinkedHashSet<>();
 

@@ -162,7 +162,8 @@ final class Volumes {
         deleteExtents();
         requireThere(volume);
         if (allocated.isCompletedExceptionally()) {
-            final Throwable cause = allocated.handle((_, failure) -> failure.getCause()).join();
+            final Throwable cause =
+                    allocated.handle((_, failure) -> failure.getCause()).join();
             if (cause instanceof StowageException refused) {
                 throw refused;
             }
