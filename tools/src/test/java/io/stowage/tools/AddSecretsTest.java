@@ -93,6 +93,24 @@ class AddSecretsTest {
     }
 
     @Test
+    void shouldWriteTheMissingFileOfARoleFromTheSecretsThatAreThere() throws IOException {
+        Cli.run("init", "--dir", directory.toString()).text();
+        Files.createDirectory(directory.resolve("journal"));
+        final Path ofAgents = directory.resolve("secrets.agent");
+        final String before = Files.readString(ofAgents);
+        Files.delete(ofAgents);
+        assertThat(Cli.run("init", "--dir", directory.toString()).complaint(ExitCode.FAILED))
+                .contains("--add-secrets");
+
+        assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
+                        .text())
+                .contains("secrets.agent")
+                .doesNotContain("secrets.operator");
+
+        assertThat(ofAgents).hasContent(before);
+    }
+
+    @Test
     void shouldWriteNothingWhereNoServerHasRun() {
         assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
                         .complaint(ExitCode.FAILED))

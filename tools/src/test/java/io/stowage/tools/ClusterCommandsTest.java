@@ -109,6 +109,48 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void shouldNameTheLimitThatRefusesThinData() {
+        final String[] thin = {"alloc", "--replicas", "3", "--thin"};
+        server.run("alloc", "--replicas", "3", "--thin", "--segment-size", "400GiB")
+                .text();
+        server.run("config", "set", "THIN_WATERMARK_PPM", "500000").text();
+        assertThat(server.run("status").text())
+                .containsIgnoringWhitespaces("health ok", "but only 336 GiB of new thin data", "(THIN_WATERMARK_PPM)");
+
+        server.run("config", "set", "THIN_WATERMARK_PPM", "300000").text();
+
+        assertThat(server.run(thin).status()).isNotZero();
+        assertThat(server.run("health").text())
+                .contains("ERROR POOL_FULL: pool default, CAPACITY, takes no new thin data, and 1.7 TiB of thick")
+                .containsIgnoringWhitespaces("may fill 30.0 % of a chunk", "or a higher THIN_WATERMARK_PPM");
+        server.run("plan", "--add", "1", "disk", "to", "each", "node").text();
+    }
+
+    @Test
+    void shouldGiveNoNameTwiceAndNotGuessWhereTwoHaveOne() {
+        assertThat(server.run("node", "rename", "n3", "N2").complaint(ExitCode.FAILED))
+                .contains("names node 2 (10.0.0.2) already");
+        server.run("node", "rename", "n3", "N3").text();
+
+        server.run("node", "register", "10.0.0.9", "--name", "n2", "--zone", "z1", "--rack", "r2")
+                .text();
+        server.answering("""
+                {"command":"registerChunk","ip":"10.0.0.9","port":10201,"incarnation":1}
+                {"command":"keepAlive","chunk":4,"incarnation":1,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
+                {"expect":{"result":"OK"}}
+                """, "scenario", "-", "--connect", "ipc").text();
+
+        for (final String command : List.of("node show n2", "node may-stop n2", "chunk show n2:10201")) {
+            assertThat(server.run(command.split(" ")).complaint(ExitCode.FAILED))
+                    .contains("which node?");
+        }
+        for (final String command : List.of("plan --lose n2", "plan --drain n2", "plan --add 1 disk to n2")) {
+            final Cli.Result result = server.run(command.split(" "));
+            assertThat(result.err()).as(result.out()).contains("may mean several", "10.0.0.9");
+        }
+    }
+
+    @Test
     void shouldWarnBeforeARemovalThatEndsNewData() {
         server.run("alloc", "--replicas", "2", "--count", "5", "--thick", "--segment-size", "100GiB")
                 .text();

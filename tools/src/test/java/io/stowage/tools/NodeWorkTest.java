@@ -187,6 +187,11 @@ class NodeWorkTest {
         assertThat(server.run("node", "may-stop", "n2", "n3").text()).startsWith("yes");
         assertThat(server.run("node", "may-stop", "n1", "n4").status()).isEqualTo(ExitCode.NOT_KNOWN);
         assertThat(server.run("node", "may-stop", "n1", "n4", "n5").status()).isEqualTo(ExitCode.NO);
+
+        server.run("node", "maintenance", "n4", "on").text();
+        assertThat(server.run("node", "may-stop", "n1").out())
+                .containsIgnoringWhitespaces("n4:10204 (in maintenance)")
+                .doesNotContain("lost");
     }
 
     @Test

@@ -50,15 +50,14 @@ class ReadingCommandsTest {
         assertThat(status.get("capacityBytes").longValue()).isEqualTo(3 * TIB);
         assertThat(status.get("capacityAllocated").longValue()).isZero();
         assertThat(server.run("status").text())
-                .contains(
-                        "health    ok\n", "chunks    3: 3 healthy, 3 take new data", "0 B of 2.8 TiB usable, 0.0 %\n");
+                .contains("health    ok\n", "chunks    3: 3 healthy, 3 in service", "0 B of 2.8 TiB usable, 0.0 %\n");
     }
 
     @Test
     void shouldShowOnePageOfTheLiveViewWithoutAScreen() {
         assertThat(server.run("top").text().lines().map(String::strip))
                 .anyMatch(line -> line.startsWith("health    OK"))
-                .contains("chunks    3: 3 take new data, 0 silent, 0 lost, 0 isolated")
+                .contains("chunks    3: 3 in service, 0 silent, 0 lost, 0 isolated")
                 .anyMatch(line -> line.startsWith("n1"))
                 .anyMatch(line -> line.startsWith("3  n3:10201"));
         assertThat(server.run("top", "--once", "--json").json().get("worstChunks"))

@@ -2,13 +2,17 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.Role;
 import io.stowage.server.config.Key;
+import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,12 +38,22 @@ class RestoreTest {
                     {"command":"connectEm","em":8,"incarnation":1}
                     """);
             assertThat(health(server)).doesNotContain("STATE_RESTORED");
+            assertThat(Cli.run("cluster", "backup", "--once", "--dir", backup.toString(), "--to", restored.toString())
+                            .complaint(ExitCode.FAILED))
+                    .contains("stands alone", "cp -aL " + backup + ' ' + restored);
             assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("is in use: stop the server");
         }
         Files.writeString(backup.resolve("stowage.conf"), "server.endpoint = \"localhost:6001\"\n");
         final List<String> before = files(backup);
 
-        assertThat(Cli.run(restore).text()).contains(cluster, "stowage serve --dir " + restored, "The secrets are new");
+        assertThat(Cli.run(restore).text())
+                .contains(
+                        cluster,
+                        "stowage serve --dir " + restored,
+                        "The secrets are new",
+                        "will listen on localhost:6001");
+        assertThat(SecretsFile.read(restored.resolve("secrets.agent")).of(Role.CHUNK))
+                .isEqualTo(SecretsFile.read(restored.resolve("secrets")).of(Role.CHUNK));
 
         assertThat(files(backup)).isEqualTo(before);
         assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("exists already and is left as it is");
@@ -57,6 +71,20 @@ class RestoreTest {
                     .isGreaterThan(100);
             requireToldUntilAllHaveSpoken(server);
         }
+        requireFilesOfRolesComeBack(restored);
+    }
+
+    private void requireFilesOfRolesComeBack(final Path backup) throws IOException {
+        final Path again = scratch.resolve("again");
+        final Set<PosixFilePermission> readOnly = Set.of(PosixFilePermission.OWNER_READ);
+        Files.setPosixFilePermissions(backup.resolve("secrets.agent"), readOnly);
+
+        Cli.run("cluster", "restore", "--from", backup.toString(), "--dir", again.toString())
+                .text();
+
+        assertThat(again.resolve("secrets.agent")).hasSameBinaryContentAs(backup.resolve("secrets.agent"));
+        assertThat(Files.getPosixFilePermissions(again.resolve("secrets.agent")))
+                .isEqualTo(readOnly);
     }
 
     /** Extent manager 8 has never reported, as that of 'stowage alloc': nobody waits for it. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -263,10 +264,25 @@ public record Diagnosis(List<Finding> findings) {
         }
     }
 
-    /** A pool with the little that is said of it where it is the only one. */
-    private record InBrief(Concern pool, String brief) {
+    /** A pool with the little that is said of it where it is the only one, and what it takes to end the finding; empty: not known. */
+    private record InBrief(Concern pool, String brief, String remedy) {
         static InBrief of(final HeadroomRow row, final String brief, final String detail) {
-            return new InBrief(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief);
+            return new InBrief(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief, "");
+        }
+
+        /** What is usable grows about as the capacity does. */
+        InBrief needing(
+                final long usedBytes, final long usableBytes, final long capacityBytes, final String otherwise) {
+            if (usableBytes == 0) {
+                return this;
+            }
+            final double allowed = NEARLY_FULL * usableBytes;
+            return new InBrief(
+                    pool,
+                    brief,
+                    "about " + Figures.bytes((long) (capacityBytes * (usedBytes / allowed - 1))) + " more of disks, or "
+                            + Figures.bytes((long) (usedBytes - allowed)) + " less of data with its replicas"
+                            + otherwise);
         }
     }
 
@@ -282,18 +298,36 @@ public record Diagnosis(List<Finding> findings) {
             }
             final Fill fill = Fill.of(row, seen.fleet());
             final double share = fill.share();
+            final long capacity = fill.rawBytes() - fill.lostBytes();
+            final @Nullable ThinRoom thin = seen.thinRoom(row).orElse(null);
             if (share >= FULL && fill.isMostlyAway()) {
                 away++;
                 full.add(InBrief.of(
                         row, "lacks room for new data, because too many of its chunks are away", fill.text()));
+            } else if (thin != null && thin.share() >= NEARLY_FULL) {
+                (Math.max(share, thin.share()) >= FULL ? full : nearlyFull)
+                        .add(InBrief.of(
+                                        row,
+                                        "takes " + thin.taken() + ", and " + Figures.bytes(row.newBytes())
+                                                + " of thick",
+                                        thin.why() + "; for thick data " + fill.text())
+                                .needing(
+                                        thin.usedBytes(),
+                                        thin.usableBytes(),
+                                        capacity,
+                                        ", or a higher " + thin.limit()));
             } else if (share >= NEARLY_FULL) {
                 (share >= FULL ? full : nearlyFull)
                         .add(InBrief.of(
-                                row,
-                                "takes "
-                                        + (row.newBytes() == 0 ? "no" : "only " + Figures.bytes(row.newBytes()) + " of")
-                                        + " new data",
-                                fill.text() + (row.newBytes() + row.keptBytes() == 0 ? "; " + noRoom(seen) : "")));
+                                        row,
+                                        "takes "
+                                                + (row.newBytes() == 0
+                                                        ? "no"
+                                                        : "only " + Figures.bytes(row.newBytes()) + " of")
+                                                + " new data",
+                                        fill.text()
+                                                + (row.newBytes() + row.keptBytes() == 0 ? "; " + noRoom(seen) : ""))
+                                .needing(fill.usedBytes(), fill.usableBytes(), capacity, ""));
             }
             final @Nullable WorstLoss loss = WorstLoss.of(row, seen.losses(), seen.fleet());
             if (loss == null && !PoolRoom.isLosable(row)) {
@@ -339,13 +373,20 @@ public record Diagnosis(List<Finding> findings) {
     private static void addPools(
             final List<Finding> findings, final HealthCode code, final List<InBrief> pools, final String how) {
         if (!pools.isEmpty()) {
+            final String remedies = pools.stream()
+                    .filter(each -> !each.remedy().isEmpty())
+                    .map(each -> ". To come below 85 %, "
+                            + (pools.size() == 1 ? "it" : "pool " + each.pool().name() + ',') + " needs "
+                            + each.remedy())
+                    .collect(Collectors.joining());
             findings.add(Finding.of(
-                    code,
-                    pools.size() == 1
-                            ? "pool " + pools.getFirst().pool().name() + ", "
-                                    + pools.getFirst().brief()
-                            : pools.size() + " tiers of pools " + how,
-                    pools.stream().map(InBrief::pool).toList()));
+                            code,
+                            pools.size() == 1
+                                    ? "pool " + pools.getFirst().pool().name() + ", "
+                                            + pools.getFirst().brief()
+                                    : pools.size() + " tiers of pools " + how,
+                            pools.stream().map(InBrief::pool).toList())
+                    .withHint(code.hint() + remedies));
         }
     }
 }

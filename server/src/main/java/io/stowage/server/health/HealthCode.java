@@ -188,11 +188,15 @@ public enum HealthCode {
     UPLINK_POOR(
             "Racks are fine inside, and hardly reached from outside.", "see to the uplinks of these racks", Level.WARN),
     /** Little room. */
-    POOL_NEARLY_FULL("85 % of what a tier of a pool can take is allocated.", "add chunks, or free space", Level.WARN),
+    POOL_NEARLY_FULL(
+            "85 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that.",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give",
+            Level.WARN),
     /** No room. */
     POOL_FULL(
-            "95 % of what a tier of a pool can take is allocated: new data is refused, or will be soon.",
-            "add chunks, or free space", Level.ERROR),
+            "95 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that. New data is refused, or will be soon.",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give",
+            Level.ERROR),
     /** Uneven pools that stay so. */
     BALANCE_STUCK(
             "The chunks of a pool are unevenly full, and balance has moved nothing for minutes, or cannot run. Not told while it is paused, outside its window, or waits for the topology to settle.",

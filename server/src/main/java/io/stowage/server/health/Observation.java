@@ -17,6 +17,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a diagnosis is made of.
@@ -33,6 +34,7 @@ import java.util.List;
  * @param holdings     of extent managers, and of chunks that are lost or being removed.
  * @param extent       that a chunk must be able to take.
  * @param usable       extents that still fit into each tier of each pool.
+ * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
@@ -51,6 +53,7 @@ public record Observation(
         Holdings holdings,
         ExtentSize extent,
         List<UsableRoomRow> usable,
+        List<ThinRoom> thin,
         Moves moves,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
@@ -73,10 +76,11 @@ public record Observation(
                 && state.readChunks(row -> isOdd(row, extent) ? row.chunk() : null)
                         .isEmpty();
         final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
+        final List<HeadroomRow> headroom = state.headroom();
         return new Observation(
                 status,
                 apartMs,
-                state.headroom(),
+                headroom,
                 losses,
                 status.disconnected() == 0 ? List.of() : state.silentChunks(),
                 state.emsThatOweReports(),
@@ -88,6 +92,7 @@ public record Observation(
                 Holdings.of(state, fleet),
                 extent,
                 state.usableRoom(),
+                ThinRoom.of(state, headroom, losses, config),
                 moves,
                 fleet);
     }
@@ -109,6 +114,13 @@ public record Observation(
                                 .anyMatch(row -> row.pool() == tier.pool()
                                         && row.tier() == tier.tier()
                                         && row.extentsOfTwo() == 0));
+    }
+
+    /** Empty where the tier holds no thin data, or takes as much of it as of thick data. */
+    public Optional<ThinRoom> thinRoom(final HeadroomRow tier) {
+        return thin.stream()
+                .filter(room -> room.pool() == tier.pool() && room.tier() == tier.tier())
+                .findFirst();
     }
 
     /** As in {@code pool default (CAPACITY tier)}. */
@@ -140,6 +152,7 @@ public record Observation(
                         holdings,
                         extent,
                         usable,
+                        thin,
                         moves,
                         Fleet.of(state));
     }

@@ -72,11 +72,7 @@ final class FleetSearch {
      * @throws ToolException if there is none, or more than one.
      */
     static NodeRow node(final Fleet fleet, final String name) {
-        final String ip = isIp(name) ? canonical(name) : "";
-        List<NodeRow> found = fleet.nodes().stream()
-                .filter(node -> node.name().equalsIgnoreCase(name)
-                        || (!ip.isEmpty() && canonical(node.dataIp()).equals(ip)))
-                .toList();
+        List<NodeRow> found = called(fleet.nodes(), name);
         if (found.isEmpty()) {
             final String host = name.toLowerCase(Locale.ROOT) + '.';
             found = fleet.nodes().stream()
@@ -99,6 +95,15 @@ final class FleetSearch {
                                 + found.stream()
                                         .map(node -> node.node() + " (" + node.dataIp() + ')')
                                         .collect(Collectors.joining(", ")));
+    }
+
+    /** The nodes whose whole name, in any case, or whose data IP this is. */
+    static List<NodeRow> called(final List<NodeRow> nodes, final String name) {
+        final String ip = canonical(name);
+        return nodes.stream()
+                .filter(node -> node.name().equalsIgnoreCase(name)
+                        || (!ip.isEmpty() && canonical(node.dataIp()).equals(ip)))
+                .toList();
     }
 
     /**

@@ -166,6 +166,13 @@ public final class NodeCommand extends Group {
             }
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
+            // The engine lets nodes share a name, but commands could not tell them apart by it.
+            for (final NodeRow other : FleetSearch.called(operator.nodes(), name.strip())) {
+                if (other.node() != node) {
+                    throw new ToolException("'" + name + "' names node " + other.node() + " (" + other.dataIp()
+                            + ") already; choose another name, or rename that node first");
+                }
+            }
             return tell(
                     operator.command(() -> operator.client().renameNode(node, name)),
                     "node " + node + " is " + name + " now, not " + found.name(),

@@ -131,6 +131,8 @@ public final class Status extends ListCommand {
                             headroom.size() > 1,
                             s.lost() + s.disconnected() > 0)
                     .forEach(lines::add);
+            seen.thinRoom(row)
+                    .ifPresent(thin -> lines.add(" ".repeat(HEAD) + "but " + thin.taken() + ": " + thin.why()));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {
                 lines.add(stranded.get(i));
             }
@@ -150,7 +152,7 @@ public final class Status extends ListCommand {
     /** Of what is amiss, only what there is. */
     private static String chunks(final ClusterStatus s, final int maintained) {
         return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
-                + " take new data" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
+                + " in service" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
                 + some(maintained, "in maintenance") + some(s.isolated() - maintained, "isolated")
                 + some(s.removing(), "removing");
     }

@@ -156,7 +156,7 @@ final class StopCheck {
                 .map(this::chunk)
                 .filter(chunk -> !stopping.contains(chunk.chunk())
                         && (chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE))
-                .map(fleet::name)
+                .map(chunk -> fleet.name(chunk) + " (" + whyAway(chunk) + ')')
                 .toList();
         final int before = doubts.size();
         if (nodes.size() > 1) {
@@ -167,13 +167,29 @@ final class StopCheck {
                     + " may stand on this node");
         }
         if (!going.isEmpty() && !away.isEmpty()) {
-            doubts.add(where(place) + " has data on other chunks that are silent, lost, faulty or isolated: "
-                    + Lines.some(away));
+            doubts.add(where(place) + " has data on other chunks that are not in service: " + Lines.some(away));
         }
         if (doubts.size() > before) {
             going.forEach(
                     chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> toAsk.add(row.em())));
         }
+    }
+
+    private static String whyAway(final ChunkRow chunk) {
+        final String health = switch (chunk.health()) {
+            case HEALTHY -> "";
+            case INITIALIZING -> "not heard yet";
+            case WARNING -> "faulty";
+            case DISCONNECTED -> "silent";
+            case LOST -> "lost";
+            default -> "in an unknown state";
+        };
+        final String isolation = switch (chunk.isolation()) {
+            case NONE -> "";
+            case MAINTENANCE -> "in maintenance";
+            default -> "isolated";
+        };
+        return health + (health.isEmpty() || isolation.isEmpty() ? "" : " and ") + isolation;
     }
 
     private void checkHolders(final BlockingQueries state) {

@@ -90,7 +90,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
                         + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
                 cut(
                         "chunks    " + Text.count(status.chunks()) + ": " + Text.count(status.eligible())
-                                + " take new data, " + Text.count(status.disconnected()) + " silent, "
+                                + " in service, " + Text.count(status.disconnected()) + " silent, "
                                 + Text.count(status.lost()) + " lost, " + Text.count(status.isolated()) + " isolated",
                         look),
                 cut(

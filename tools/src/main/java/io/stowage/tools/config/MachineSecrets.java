@@ -51,6 +51,18 @@ public enum MachineSecrets {
         return found;
     }
 
+    /** Writes those files that are not there, for the roles that have a secret; returns them. */
+    public static List<Path> writeMissing(final Path folder, final Secrets secrets) {
+        final List<Path> written = new ArrayList<>();
+        for (final MachineSecrets each : values()) {
+            if (!Files.exists(each.in(folder)) && secrets.of(each.role) != null) {
+                SecretsFile.write(each.in(folder), secrets.only(each.role));
+                written.add(each.in(folder));
+            }
+        }
+        return written;
+    }
+
     /** Writes the files of all kinds of machines. */
     public static void write(final Path folder, final Secrets secrets) {
         for (final MachineSecrets each : values()) {

@@ -16,6 +16,7 @@ import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
 import io.stowage.tools.config.DataDirectory;
+import io.stowage.tools.config.MachineSecrets;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.serve.AdminEndpoint;
@@ -25,6 +26,7 @@ import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
@@ -113,11 +115,21 @@ final class Adoption {
             lines.add("state          at position " + position + ", hash " + stateHash
                     + ", the same in the new directories");
             directories.forEach(directory -> lines.add("directory      " + directory));
-            lines.add(
-                    isOfMembers
-                            ? "Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir FOLDER"
-                            : "Start it: stowage serve --dir " + directories.getFirst());
+            if (isOfMembers) {
+                lines.add(
+                        "Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir FOLDER");
+            } else {
+                lines.add("Start it: stowage serve --dir " + directories.getFirst());
+                lines.add("It will listen on " + endpoint() + " (server.endpoint in its stowage.conf).");
+                lines.add("Options of the old command line, such as --port, are kept nowhere: give them again.");
+            }
             return lines;
+        }
+
+        private String endpoint() {
+            final String endpoint = Settings.load(directories.getFirst().resolve(DataDirectory.CONFIGURATION), Map.of())
+                    .string(Key.SERVER_ENDPOINT);
+            return endpoint.isEmpty() ? "shared memory only" : endpoint;
         }
     }
 
@@ -148,7 +160,8 @@ final class Adoption {
             OwnerOnly.createFolder(to);
             if (!Files.exists(work.resolve(RESULT))) {
                 requireState();
-                for (final Path target : targets()) {
+                for (final Path target : Stream.concat(targets().stream(), MachineSecrets.existing(to).stream())
+                        .toList()) {
                     if (Files.exists(target)) {
                         throw new ToolException(
                                 target + " exists already and is left as it is; choose another folder with --dir");
@@ -217,6 +230,7 @@ final class Adoption {
                 final boolean isCopy = lock == null || lock.isCopy() || HostDirectory.hasClusterState(from);
                 result = startMembers(work, prepared, server, limits, members, isCopy);
             }
+            copySecretsOfRoles(prepared);
             if (isOwned) {
                 HostDirectory.giveAway(from, "to " + to);
             }
@@ -354,7 +368,23 @@ final class Adoption {
                 directory.resolve(DataDirectory.CONFIGURATION),
                 ConfigurationFile.text(values),
                 StandardOpenOption.CREATE_NEW);
-        SecretsFile.write(directory.resolve(MemberFiles.SECRETS), secrets());
+        final Secrets secrets = secrets();
+        SecretsFile.write(directory.resolve(MemberFiles.SECRETS), secrets);
+        MachineSecrets.writeMissing(directory, secrets);
+    }
+
+    /** The old files of roles, with their modes, in place of those made of the secrets; unless other secrets were named. */
+    private void copySecretsOfRoles(final Path prepared) throws IOException {
+        final Path known = knownSecrets();
+        if (known != null && known.toAbsolutePath().normalize().equals(from.resolve(MemberFiles.SECRETS))) {
+            for (final Path file : MachineSecrets.existing(from)) {
+                Files.copy(
+                        file,
+                        prepared.resolve(file.getFileName()),
+                        StandardCopyOption.REPLACE_EXISTING,
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
     }
 
     /** The file with the secrets that clients have; null: there is none, and new ones are made. */

@@ -1,5 +1,6 @@
 package io.stowage.tools.members;
 
+import io.stowage.server.HostDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNames;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
+            "Of a server that stands alone: stop it, copy its data directory with 'cp -aL', and start it again.",
             "The folder gets the state and the configuration, but no secrets: keep a member's file 'secrets' elsewhere.",
             "'stowage cluster restore' makes a server or members of it."
         })
@@ -101,6 +103,12 @@ final class ClusterBackupCommand implements Runnable {
     private String members(final Settings settings) {
         final String members = from == null ? settings.string(Key.CLUSTER_MEMBERS) : from;
         if (members.isEmpty()) {
+            final Path directory = options.directory().ofServerOrMember();
+            if (HostDirectory.hasServerState(directory) && !HostDirectory.hasClusterState(directory)) {
+                throw new ToolException(directory + " is of a server that stands alone, whose backup is a copy of"
+                        + " that directory: stop the server, run 'cp -aL " + directory + ' ' + to
+                        + "', and start it again. 'stowage cluster restore' takes the copy");
+            }
             throw new ToolException("no cluster is named: say --from 0=host0:5710,1=host1:5710,2=host2:5710, or name a"
                     + " data directory whose configuration has cluster.members with --dir");
         }

@@ -214,11 +214,18 @@ final class Places {
                     found.stream().map(Part::kind).distinct().count() == found.size();
             throw new ToolException("'" + name + "' may mean several; write one of "
                     + listed(found.stream()
-                            .map(part ->
-                                    "'" + word(part.kind()) + ' ' + (differInKind ? part.name() : part.path()) + "'")
+                            .map(part -> "'" + word(part.kind()) + ' '
+                                    + (differInKind ? part.name() : apart(part, found)) + "'")
                             .toList()));
         }
         return found.isEmpty() ? found : found.subList(0, 1);
+    }
+
+    /** Two nodes of a rack may have one name: then only their addresses tell them and their disks apart. */
+    private static String apart(final Part part, final List<Part> all) {
+        return all.stream().filter(other -> other.path().equals(part.path())).count() > 1
+                ? part.aliases().getLast()
+                : part.path();
     }
 
     private Part holdingMost(final Kind kind) {

@@ -67,7 +67,8 @@ public final class Init implements Runnable {
     @Option(
             names = "--add-secrets",
             description =
-                    "Only write secrets, for a server that has run without any. It takes them within seconds, without a restart.")
+                    "Only write secrets, for a server that has run without any. It takes them within seconds, without a restart."
+                            + " Where it has secrets, write the files of roles that are missing, such as secrets.agent.")
     private boolean addSecrets;
 
     @Option(names = "--json", description = "JSON for programs.")
@@ -90,7 +91,8 @@ public final class Init implements Runnable {
         final Path configuration = place(path.resolve(DataDirectory.CONFIGURATION));
         final Path secrets = place(path.resolve(SECRETS));
         if (Files.exists(path.resolve("journal"))) {
-            throw new ToolException(path + " belongs to a cluster already; choose another directory with --dir");
+            throw new ToolException(path + " belongs to a cluster already; choose another directory with --dir, or"
+                    + " write the secrets files that it lacks with 'stowage init --add-secrets'");
         }
         refuseExisting(configuration);
         refuseExisting(secrets);
@@ -146,15 +148,28 @@ public final class Init implements Runnable {
                     spec.commandLine(), "--add-secrets is for a server that exists: leave out --cluster and --members");
         }
         final Path path = directory.path();
-        final List<Path> written = LateSecrets.write(directory, Stowage.of(spec).overrides());
+        final LateSecrets.Written written =
+                LateSecrets.write(directory, Stowage.of(spec).overrides());
         final Terminal terminal = Stowage.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(Json.object(
-                    "secrets", written.getFirst(), "directory", path, "clientSecrets", clientSecrets(path))));
+                    "secrets",
+                    written.ofServers().getFirst(),
+                    "directory",
+                    path,
+                    "clientSecrets",
+                    clientSecrets(path))));
             return;
         }
-        written.forEach(file -> terminal.line(
-                "secrets        " + file + " (mode 600, for servers; whoever reads it may act as anybody)"));
+        if (!written.added().isEmpty()) {
+            written.added().forEach(file -> terminal.line("for clients    " + file));
+            terminal.line(
+                    "Made of " + written.ofServers().getFirst() + ", which is left as it is: no secret has changed.");
+            return;
+        }
+        written.ofServers()
+                .forEach(file -> terminal.line(
+                        "secrets        " + file + " (mode 600, for servers; whoever reads it may act as anybody)"));
         sayWhatClientsNeed(terminal, path);
         terminal.line(
                 "A server that runs asks for them within seconds; sessions that are open stay open until it stops.");

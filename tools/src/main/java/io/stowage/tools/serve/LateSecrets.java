@@ -19,17 +19,36 @@ import java.util.Map;
 final class LateSecrets {
     private LateSecrets() {}
 
-    /** Writes the files of the servers, which it returns, and those of their clients. */
-    static List<Path> write(final DataDirectory directory, final Map<String, String> overrides) {
+    /**
+     * What has come of it.
+     *
+     * @param ofServers their secrets files.
+     * @param added     files of roles that were made of secrets that were there; empty where all is new.
+     */
+    record Written(List<Path> ofServers, List<Path> added) {}
+
+    /** Writes the files of the servers and of their clients; where the servers have theirs, only those that clients lack. */
+    static Written write(final DataDirectory directory, final Map<String, String> overrides) {
         final Path path = directory.path();
         final List<Path> below = MemberFiles.find(path);
         final List<Path> servers = below.isEmpty() ? List.of(path) : below;
+        final Settings settings = Settings.load(directory.configurationFile(servers.getFirst()), overrides);
+        final String configured = settings.string(Key.SERVER_SECRETS_FILE);
+        final List<Path> present = servers.stream()
+                .map(server -> server.resolve(configured.isEmpty() ? Init.SECRETS : configured))
+                .filter(Files::exists)
+                .toList();
+        if (present.size() == servers.size()) {
+            final List<Path> added = MachineSecrets.writeMissing(path, SecretsFile.read(present.getFirst()));
+            if (!added.isEmpty()) {
+                return new Written(present, added);
+            }
+        }
         if (!Files.exists(servers.getFirst().resolve("journal"))
                 && !Files.exists(servers.getFirst().resolve("cluster"))) {
             throw new ToolException("no server has run on " + path + "; name its data directory with --dir");
         }
-        final Settings settings = Settings.load(directory.configurationFile(servers.getFirst()), overrides);
-        if (!settings.string(Key.SERVER_SECRETS_FILE).isEmpty()) {
+        if (!configured.isEmpty()) {
             throw settings.bad(Key.SERVER_SECRETS_FILE, "the server has its secrets from there already");
         }
         final Secrets secrets = generate(settings.string(Key.CLUSTER_MEMBERS), servers.size(), path);
@@ -44,7 +63,7 @@ final class LateSecrets {
         MachineSecrets.existing(path).forEach(Init::refuseExisting);
         MachineSecrets.write(path, secrets);
         files.forEach(file -> SecretsFile.write(file, secrets));
-        return files;
+        return new Written(files, List.of());
     }
 
     private static Secrets generate(final String members, final int found, final Path path) {

@@ -78,6 +78,7 @@ class DiagnosisTest {
                     holdings,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    List.of(),
                     Moves.NONE,
                     fleet));
         }
@@ -134,11 +135,14 @@ class DiagnosisTest {
     void shouldSayInTimeThatItFillsUp() {
         seen.headroom = room(9 * TIB, TIB);
         assertThat(seen.diagnosis().findings())
-                .containsExactly(Finding.of(
+                .containsExactly(new Finding(
                         HealthCode.POOL_NEARLY_FULL,
+                        Level.WARN,
                         "pool default, CAPACITY, takes only 1 TiB of new data",
-                        List.of(new Concern(
-                                "pool", 1, "default, CAPACITY", "9 of 10 TiB usable, 90.0 %; 10 TiB raw"))));
+                        List.of(new Concern("pool", 1, "default, CAPACITY", "9 of 10 TiB usable, 90.0 %; 10 TiB raw")),
+                        "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks"
+                                + " would give. To come below 85 %, it needs about 602 GiB more of disks, or 512 GiB less"
+                                + " of data with its replicas"));
 
         seen.headroom = room(9 * TIB, 0);
         assertThat(seen.diagnosis().findings())

@@ -46,6 +46,7 @@ class TopPageTest {
                     Holdings.NONE,
                     new ExtentSize(256 << 20, 50_000),
                     List.of(),
+                    List.of(),
                     Moves.NONE,
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),

@@ -1,0 +1,174 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.state.ConfigTable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A tier of a pool that holds thin data, and takes less of it than of thick data.
+ *
+ * @param limit       the setting that leaves the least: the watermark, or the oversubscription.
+ * @param limitPpm    its value.
+ * @param usedBytes   that count towards it.
+ * @param usableBytes what these may reach; less than they are where the limit is passed.
+ * @param newBytes    that new thin data may still take.
+ */
+public record ThinRoom(
+        int pool, Tier tier, ConfigKey limit, long limitPpm, long usedBytes, long usableBytes, long newBytes) {
+    private static final long ALL_PPM = 1_000_000;
+
+    static List<ThinRoom> of(
+            final BlockingQueries state,
+            final List<HeadroomRow> headroom,
+            final List<LossRow> losses,
+            final List<ConfigRow> config) {
+        final List<SpaceRow> space = state.space();
+        if (space.stream().noneMatch(ThinRoom::holdsThin)) {
+            return List.of();
+        }
+        final Map<Integer, ChunkRow> chunks =
+                state.chunks().stream().collect(Collectors.toMap(ChunkRow::chunk, Function.identity()));
+        final Map<Integer, List<Disk>> byPool = space.stream()
+                .flatMap(row -> Stream.ofNullable(chunks.get(row.chunk())).map(chunk -> new Disk(chunk, row)))
+                .collect(Collectors.groupingBy(disk -> disk.chunk().pool()));
+        final List<ThinRoom> found = new ArrayList<>();
+        for (final HeadroomRow row : headroom) {
+            final List<Disk> disks = byPool.getOrDefault(row.pool(), List.of()).stream()
+                    .filter(disk -> disk.space().tier() == row.tier())
+                    .toList();
+            if (disks.stream().map(Disk::space).anyMatch(ThinRoom::holdsThin)) {
+                final int widest = losses.stream()
+                        .filter(loss -> loss.pool() == row.pool() && loss.tier() == row.tier())
+                        .mapToInt(LossRow::widest)
+                        .reduce(1, Math::max);
+                new Takers(
+                                disks.stream()
+                                        .filter(disk -> Fill.takesNewData(disk.chunk()))
+                                        .toList(),
+                                widest,
+                                config)
+                        .thinRoom(row)
+                        .ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private static boolean holdsThin(final SpaceRow row) {
+        return row.thinNominal() + row.thinPending() > 0;
+    }
+
+    /** 1 and more: thin data is refused. */
+    double share() {
+        return usableBytes == 0 ? 1 : (double) usedBytes / usableBytes;
+    }
+
+    /** As in {@code no new thin data}. */
+    public String taken() {
+        return (newBytes == 0 ? "no" : "only " + Figures.bytes(newBytes) + " of") + " new thin data";
+    }
+
+    /** As in {@code thin data may fill 90.0 % of a chunk (THIN_WATERMARK_PPM)}. */
+    public String why() {
+        return (limit == ConfigKey.THIN_WATERMARK_PPM ? "thin data may fill " : "thin data may be promised ")
+                + Figures.percent(limitPpm, ALL_PPM) + " of a chunk (" + limit + ')';
+    }
+
+    private record Disk(ChunkRow chunk, SpaceRow space) {
+        long allocated() {
+            return space.allocated();
+        }
+
+        long nominal() {
+            return space.thick()
+                    + space.thickPending()
+                    + space.thickRx()
+                    + space.thinNominal()
+                    + space.thinPending()
+                    + space.thinRx();
+        }
+
+        long share(final long ppm) {
+            return ConfigTable.share(space.capacity(), ppm);
+        }
+    }
+
+    /** The chunks of a tier that take new data, under the limits of the engine's {@code SpaceLimits}. */
+    private record Takers(List<Disk> disks, int widest, List<ConfigRow> config) {
+        Optional<ThinRoom> thinRoom(final HeadroomRow row) {
+            final long thickPpm = ALL_PPM - setting(ConfigKey.HEADROOM_NEW_PPM);
+            final long watermarkPpm = Math.min(thickPpm, setting(ConfigKey.THIN_WATERMARK_PPM));
+            final long promisedPpm = setting(ConfigKey.OVERSUBSCRIPTION_PPM);
+            final ToLongFunction<Disk> toWatermark = disk -> disk.share(watermarkPpm) - disk.allocated();
+            final ToLongFunction<Disk> toPromise = disk -> disk.share(promisedPpm) - disk.nominal();
+            final long thin = fitting(disk -> Math.min(toWatermark.applyAsLong(disk), toPromise.applyAsLong(disk)));
+            if (thin >= Math.min(row.newBytes(), fitting(disk -> disk.share(thickPpm) - disk.allocated()))) {
+                return Optional.empty();
+            }
+            final boolean isPromised = watermarkPpm == thickPpm || fitting(toPromise) < fitting(toWatermark);
+            final long ppm = isPromised ? promisedPpm : watermarkPpm;
+            final long used = disks.stream()
+                    .mapToLong(isPromised ? Disk::nominal : Disk::allocated)
+                    .sum();
+            final long allowed =
+                    disks.stream().mapToLong(disk -> disk.share(ppm)).sum();
+            return Optional.of(new ThinRoom(
+                    row.pool(),
+                    row.tier(),
+                    isPromised ? ConfigKey.OVERSUBSCRIPTION_PPM : ConfigKey.THIN_WATERMARK_PPM,
+                    ppm,
+                    used,
+                    thin == 0 ? Math.min(used, allowed) : used + thin,
+                    thin));
+        }
+
+        /** Bytes of the widest extents that fit into the room of each chunk, no two segments of one on a node. */
+        private long fitting(final ToLongFunction<Disk> room) {
+            final long segmentBytes = Math.max(1, setting(ConfigKey.EXTENT_BYTES));
+            final boolean isByNode = setting(ConfigKey.MIN_SPREAD) != 0;
+            final long[] segments = disks.stream()
+                    .collect(Collectors.groupingBy(
+                            disk -> isByNode
+                                    ? disk.chunk().node()
+                                    : disk.chunk().chunk(),
+                            Collectors.summingLong(disk -> Math.max(0, room.applyAsLong(disk)) / segmentBytes)))
+                    .values()
+                    .stream()
+                    .mapToLong(Long::longValue)
+                    .sorted()
+                    .toArray();
+            final int width = Math.min(widest, segments.length);
+            long rest = Arrays.stream(segments).sum();
+            long extents = rest;
+            // Whatever the largest nodes take, the others must take the rest of each extent.
+            for (int largest = 0; largest < width; largest++) {
+                extents = Math.min(extents, rest / (width - largest));
+                rest -= segments[segments.length - 1 - largest];
+            }
+            return extents * width * segmentBytes;
+        }
+
+        private long setting(final ConfigKey key) {
+            return config.stream()
+                    .filter(row -> row.key() == key)
+                    .mapToLong(ConfigRow::value)
+                    .findFirst()
+                    .orElse(0);
+        }
+    }
+}
