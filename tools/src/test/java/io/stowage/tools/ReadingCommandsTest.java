@@ -83,7 +83,7 @@ class ReadingCommandsTest {
         assertThat(server.run("plan", "--add", "2 nodes", "--json").json().at("/whatIf/pools/0"))
                 .isEqualTo(grown);
         assertThat(server.run("plan", "--drain", "n3:10201", "--grow", "1TiB/day")
-                        .text())
+                        .out())
                 .contains("take out n3:10201: 1 disk", "1 TiB a day on the disks, all copies counted");
         assertThat(Cli.run("plan", directory.toString(), "--at", "0").complaint(1))
                 .contains("no state at that point");

@@ -91,8 +91,8 @@ final class CephReader implements SystemReader {
         final List<String> names = roots.stream().map(CephReader::name).toList();
         if (told == null) {
             if (roots.size() > 1) {
-                findings.note(
-                        "The roots " + Findings.some(names) + " have pools of their own; --root NAME reads only one");
+                findings.note("The roots " + Findings.some(names)
+                        + " are planned each on its own; --root NAME reads only one");
             }
             return roots;
         }
@@ -153,7 +153,7 @@ final class CephReader implements SystemReader {
                     type.equals(zoneType) ? name(item) : above.zone());
             if (type.equals(rackType) && KIND_OF_DISK.matcher(name(item)).matches()) {
                 findings.note(
-                        "Taken as racks, though named like kinds of disks (--rack-from none ignores them)", name(item));
+                        "Taken as racks, though named like device classes (--rack-from none ignores them)", name(item));
             }
             if (isOsd(item)) {
                 add(item, place, root);
@@ -173,10 +173,12 @@ final class CephReader implements SystemReader {
             final boolean isEstimated = measured <= 0;
             final long weight = Fields.scaled(osd, TIB, "crush_weight");
             if (isEstimated && weight > 0) {
-                findings.note("Sizes are estimated from the CRUSH weight, as TiB, where Ceph tells none", name(osd));
+                findings.note(
+                        "The file has no size for these OSDs, so their CRUSH weight stands in for it (weight 1.0 = 1 TiB)",
+                        name(osd));
             }
             if (place.node().isEmpty()) {
-                findings.note("In no host, and each taken as a node of its own", name(osd));
+                findings.note("In no host, and each taken as a host of its own", name(osd));
             }
             final long used = isEstimated ? Disk.UNKNOWN : Fields.scaled(osd, KIB, "kb_used");
             findings.add(
@@ -188,8 +190,18 @@ final class CephReader implements SystemReader {
                             isEstimated ? weight : measured,
                             used,
                             state(osd, measured, used, weight),
-                            isEstimated));
+                            isEstimated,
+                            metadataBytes(osd, used)));
         }
+    }
+
+    /** Objects and their omap are what backfill copies. Old versions do not tell them from the rest. */
+    private static long metadataBytes(final JsonNode osd, final long used) {
+        final long data = Fields.scaled(osd, KIB, "kb_used_data");
+        if (data == Disk.UNKNOWN || Fields.scaled(osd, KIB, "kb_used_meta") <= 0) {
+            return 0;
+        }
+        return Math.max(0, used - data - Math.max(0, Fields.scaled(osd, KIB, "kb_used_omap")));
     }
 
     /** Ceph tells a size of 0 for an OSD that is out or down; old versions tell no status beside it. */

@@ -6,6 +6,7 @@ package io.stowage.tools.inventory;
  * @param deviceClass as in {@code hdd}; disks of one class hold the same data. Empty: not told.
  * @param usedBytes   with all replicas; {@link #UNKNOWN}: not told.
  * @param isEstimated whether the capacity or the use is an estimate.
+ * @param metadataBytes the part of the use that is the disk's own bookkeeping, which no move copies.
  */
 public record Disk(
         String name,
@@ -14,7 +15,8 @@ public record Disk(
         long capacityBytes,
         long usedBytes,
         State state,
-        boolean isEstimated) {
+        boolean isEstimated,
+        long metadataBytes) {
     /** In place of bytes that nobody told. */
     public static final long UNKNOWN = -1;
 
@@ -35,8 +37,25 @@ public record Disk(
         OUT
     }
 
+    /** Of a system that does not tell metadata from data. */
+    public Disk(
+            final String name,
+            final Place place,
+            final String deviceClass,
+            final long capacityBytes,
+            final long usedBytes,
+            final State state,
+            final boolean isEstimated) {
+        this(name, place, deviceClass, capacityBytes, usedBytes, state, isEstimated, 0);
+    }
+
+    /** What it holds without its metadata; 0 where the use is not told. */
+    public long dataBytes() {
+        return Math.max(0, usedBytes) - metadataBytes;
+    }
+
     Disk at(final Place other, final String otherClass) {
-        return new Disk(name, other, otherClass, capacityBytes, usedBytes, state, isEstimated);
+        return new Disk(name, other, otherClass, capacityBytes, usedBytes, state, isEstimated, metadataBytes);
     }
 
     Disk filledTo(final long ppm) {

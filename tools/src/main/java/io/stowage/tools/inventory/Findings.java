@@ -24,6 +24,7 @@ final class Findings {
     private static final Pattern UNSEEN = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
 
     private final Hints hints;
+    private final Vocabulary words;
     private final Map<String, Disk> disks = new LinkedHashMap<>();
     private final Map<String, Place> places = new HashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
@@ -31,7 +32,8 @@ final class Findings {
     private @Nullable Redundancy redundancy;
     private long capacityBytes;
 
-    Findings(final Hints hints) {
+    Findings(final Hints hints, final Vocabulary words) {
+        this.words = words;
         this.hints = hints;
     }
 
@@ -113,10 +115,11 @@ final class Findings {
                         agreed(one, "zone", one.zone(), other.zone())));
     }
 
-    private static String agreed(final Place node, final String level, final String one, final String other) {
+    private String agreed(final Place node, final String level, final String one, final String other) {
         if (!one.isEmpty() && !other.isEmpty() && !one.equals(other)) {
-            throw new ToolException("node " + node.node() + " stands in " + level + ' ' + one + " and in " + level + ' '
-                    + other + "; correct one, or plan without " + level + "s by --" + level + "-from none");
+            throw new ToolException(
+                    words.node() + ' ' + node.node() + " stands in " + level + ' ' + one + " and in " + level + ' '
+                            + other + "; correct one, or plan without " + level + "s by --" + level + "-from none");
         }
         return one.isEmpty() ? other : one;
     }
@@ -131,7 +134,8 @@ final class Findings {
 
     Inventory inventory(final String system) {
         if (disks.values().stream().allMatch(disk -> disk.state() == Disk.State.OUT)) {
-            throw new ToolException("read as " + system + ", the files list no disk that has a size and is in use");
+            throw new ToolException(
+                    "read as " + system + ", the files list no " + words.disk() + " that has a size and is in use");
         }
         final List<Disk> all = disks.values().stream()
                 .map(disk -> disk.at(places.getOrDefault(disk.place().node(), disk.place()), disk.deviceClass()))
@@ -142,7 +146,7 @@ final class Findings {
         all.forEach(this::noteState);
         notePlaces(all);
         if (all.stream().map(Disk::deviceClass).distinct().count() > 1) {
-            note("Each class of disks is a pool of its own; --one-pool makes one of all");
+            note("Each class of " + words.disk() + "s is planned on its own; --one-pool plans all as one");
         }
         final Redundancy known = hints.redundancy == null ? redundancy : hints.redundancy;
         if (known == null) {
@@ -173,7 +177,7 @@ final class Findings {
             case MAINTENANCE -> note("In maintenance, and taking no new data", disk.title());
             case DRAINING -> note("Being emptied, and taking no new data", disk.title());
             case DOWN -> note("Down, and taken as lost", disk.title());
-            case OUT -> note("Out of service, and no part of any pool", disk.title());
+            case OUT -> note("Out of service, and not counted in fill and room", disk.title());
         }
     }
 
@@ -183,15 +187,18 @@ final class Findings {
         final boolean hasZones =
                 all.stream().anyMatch(disk -> !disk.place().zone().isEmpty());
         if (!hasRacks) {
-            note("No racks are told: the nodes of a zone count as one rack");
+            note("No racks are told: "
+                    + (hasZones
+                            ? "the " + words.node() + "s of each zone count as one rack"
+                            : "copies are kept apart by " + words.node() + " only"));
         }
         for (final Disk disk : all) {
             final Place place = disk.place();
             if ((hasRacks && place.rack().isEmpty()) || place.rack().equals("/default-rack")) {
-                note("Nobody told the rack of these nodes, which count as one rack", place.node());
+                note("Nobody told the rack of these " + words.node() + "s, which count as one rack", place.node());
             }
             if (hasZones && place.zone().isEmpty()) {
-                note("Nobody told the zone of these nodes, which count as one zone", place.node());
+                note("Nobody told the zone of these " + words.node() + "s, which count as one zone", place.node());
             }
         }
     }

@@ -41,7 +41,7 @@ public final class Inventories {
                         + file.name() + " as " + other.system() + "; name the files of one system");
             }
         }
-        final Findings findings = new Findings(hints);
+        final Findings findings = new Findings(hints, Vocabulary.of(reader.system()));
         reader.read(files, hints, findings);
         return findings.inventory(reader.system());
     }

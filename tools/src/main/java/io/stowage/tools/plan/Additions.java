@@ -5,6 +5,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.ToolException;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.server.health.Fleet;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;

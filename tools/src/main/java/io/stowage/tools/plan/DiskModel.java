@@ -4,6 +4,7 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.codecs.Tier;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.ToolException;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
 import java.util.Collections;
 import java.util.Comparator;
@@ -91,7 +92,7 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
         return Places.listed(disks.stream()
                 .collect(Collectors.groupingBy(
                         disk -> Text.bytes(disk.bytes())
-                                + (disk.pool.equals(InventoryLoader.DEFAULT_POOL) ? "" : " (" + disk.pool + ')'),
+                                + (disk.pool.equals(Vocabulary.DEFAULT_POOL) ? "" : " (" + disk.pool + ')'),
                         LinkedHashMap::new,
                         Collectors.counting()))
                 .entrySet()

@@ -163,9 +163,14 @@ final class FleetBuilder {
 
     /** Reports all that was noted, once. A report tells widths for all its pools alike, so each set of them has an extent manager, from id 1 on. */
     void report() {
-        int id = 0;
+        report(1);
+    }
+
+    /** The same, where the ids below this one have reported already. */
+    void report(final int firstId) {
+        int id = firstId;
         for (final Map.Entry<Long, List<Holding>> each : holdingsByWidths.entrySet()) {
-            report(new Sender(Role.EXTENT_MANAGER, ++id, 1, SESSION_ID), each.getValue(), each.getKey());
+            report(new Sender(Role.EXTENT_MANAGER, id++, 1, SESSION_ID), each.getValue(), each.getKey());
         }
     }
 

@@ -33,18 +33,32 @@ record Forecast(
             throw new ToolException(
                     "no disk has told its size yet; for a cluster that does not exist, plan with a table by --of");
         }
-        try (Sandbox changed =
-                StateCopy.of(sandbox, asked.additions.isEmpty() ? 0 : Addition.MAX_DISKS, Set.of(), Map.of())) {
+        final int furtherChunks = (asked.additions.isEmpty() ? 0 : Addition.MAX_DISKS)
+                + understood.undersized().stream()
+                        .mapToInt(pool -> pool.missingCopies() * pool.partCount())
+                        .sum();
+        try (Sandbox changed = StateCopy.of(sandbox, furtherChunks, Set.of(), Map.of())) {
             final Fleet fleet = Fleet.of(changed.queries());
             final Places places = new Places(fleet, changed.diskNames(), understood);
             final Growth growth =
                     asked.growth == null ? null : Growth.read(asked.growth, understood.redundancy(), places);
             final List<String> changes =
                     new ArrayList<>(Changes.apply(asked, changed, fleet, places, understood.words()));
+            InventoryLoader.addMissingCopies(changed, understood.undersized());
+            for (final PoolFigures pool : before.today()) {
+                final Undersized lack = understood.undersized(pool.room().name());
+                if (lack != null) {
+                    changes.add("make the copies that "
+                            + (before.today().size() == 1
+                                    ? "are missing"
+                                    : understood.words().title(pool.room()) + " lacks")
+                            + " today: " + lack.some(lack.missingCopies()));
+                }
+            }
             if (growth != null) {
                 changes.add(growth.sentence(understood));
             }
-            final Map<List<Object>, Moves> moves = Moves.of(changed, fleet, understood);
+            final Map<List<Object>, Moves> moves = Moves.of(changed, Fleet.of(changed.queries()), understood);
             final List<PoolFigures> after = settle(changed, moves.values());
             final List<PoolOutcome> pools = new ArrayList<>();
             for (final PoolFigures pool : before.today()) {

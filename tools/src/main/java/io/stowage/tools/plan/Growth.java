@@ -51,7 +51,8 @@ record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
     }
 
     String sentence(final Understood understood) {
-        final String raw = Text.bytes(rawBytesPerDay) + " a day on the disks";
+        final String raw = Text.bytes(rawBytesPerDay) + " a day on the "
+                + understood.words().disk() + 's';
         return "grow by "
                 + (netBytesPerDay == null
                         ? raw + ", all copies counted"

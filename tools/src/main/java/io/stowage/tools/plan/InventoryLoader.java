@@ -10,7 +10,9 @@ import io.stowage.tools.inventory.Disk;
 import io.stowage.tools.inventory.Inventory;
 import io.stowage.tools.inventory.Place;
 import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +23,13 @@ import java.util.stream.Collectors;
 
 /** Makes a cluster of an inventory, with Stowage's default settings: a pool for each class of disks, and a chunk for each disk that is not out. */
 final class InventoryLoader {
-    static final String DEFAULT_POOL = "default";
     private static final int MAX_POOLS = 1_000;
     private static final int MAX_PORT = 65_535;
 
     /** Of private IPv6 addresses; nobody is ever spoken to there. */
     private static final long ADDRESS_PREFIX = 0xFD57_0001_0000_0000L;
+
+    private static final long MISSING_PREFIX = 0xFD57_0003_0000_0000L;
 
     private final Sandbox sandbox;
     private final FleetBuilder fleet;
@@ -64,6 +67,48 @@ final class InventoryLoader {
             sandbox.close();
             throw e;
         }
+    }
+
+    /** Puts each missing copy on a node of its own that is lost and leaves, so that the engine finds room for it as for any rebuild. */
+    static void addMissingCopies(final Sandbox sandbox, final List<Undersized> pools) {
+        final FleetBuilder fleet = new FleetBuilder(sandbox);
+        final List<FleetBuilder.Chunk> chunks = new ArrayList<>();
+        long number = 0;
+        for (final Undersized pool : pools) {
+            for (int copy = 0; copy < pool.missingCopies(); copy++) {
+                final IpAddresses.Words ip = new IpAddresses.Words(MISSING_PREFIX, ++number);
+                fleet.node(
+                        ip,
+                        "(missing copy " + number + ')',
+                        FleetBuilder.fitting(pool.place().zone()),
+                        FleetBuilder.fitting(pool.place().rack()),
+                        "");
+                for (int part = 0; part < pool.partCount(); part++) {
+                    final FleetBuilder.Chunk chunk = fleet.chunk(0, ip, part + 1, pool.pool());
+                    final long bytes = share(pool.copyBytes(), pool.partCount(), part);
+                    fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, bytes), false);
+                    hold(fleet, chunk, bytes, pool.redundancy());
+                    chunks.add(chunk);
+                }
+            }
+        }
+        // All data of an inventory has one width, so one extent manager has reported it.
+        fleet.report(2);
+        chunks.forEach(fleet::lose);
+        chunks.forEach(fleet::drain);
+    }
+
+    private static void hold(
+            final FleetBuilder fleet, final FleetBuilder.Chunk chunk, final long bytes, final Redundancy redundancy) {
+
+        final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
+        fleet.hold(
+                chunk,
+                Tier.CAPACITY,
+                Priority.NORMAL,
+                Math.ceilDiv(bytes, segmentBytes),
+                bytes,
+                1L << redundancy.segments());
     }
 
     private void load(final List<String> pools, final Map<Place, List<Disk>> nodes) {
@@ -104,14 +149,7 @@ final class InventoryLoader {
         sandbox.diskNames().put(chunk.id(), disk.title());
         fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, share(disk.capacityBytes(), partCount(disk), part)), false);
         final long used = share(Math.max(0, disk.usedBytes()), partCount(disk), part);
-        final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
-        fleet.hold(
-                chunk,
-                Tier.CAPACITY,
-                Priority.NORMAL,
-                Math.ceilDiv(used, segmentBytes),
-                used,
-                1L << redundancy.segments());
+        hold(fleet, chunk, used, redundancy);
         switch (disk.state()) {
             case UP, OUT -> {}
             case MAINTENANCE -> inMaintenance.add(chunk.node());
@@ -120,9 +158,11 @@ final class InventoryLoader {
         }
     }
 
-    private static String pool(final Disk disk) {
+    static String pool(final Disk disk) {
         final String name = disk.deviceClass();
-        return name.isEmpty() || name.equalsIgnoreCase(DEFAULT_POOL) ? DEFAULT_POOL : FleetBuilder.fitting(name);
+        return name.isEmpty() || name.equalsIgnoreCase(Vocabulary.DEFAULT_POOL)
+                ? Vocabulary.DEFAULT_POOL
+                : FleetBuilder.fitting(name);
     }
 
     /** A datanode that is listed as one disk may be larger than a chunk can be. */

@@ -55,17 +55,21 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
             final Fleet fleet,
             final long widths,
             final Understood understood,
+            final String pool,
             final boolean nodesApart) {
+        final Undersized undersized = understood.undersized(pool);
         // Another system may not tell what a disk held that is down, and its copies are missing all the same.
-        final boolean isDownUntold = understood.disks().stream()
-                .anyMatch(disk -> disk.state() == Disk.State.DOWN && disk.usedBytes() == Disk.UNKNOWN);
+        // Those of an undersized pool are among the rows already.
+        final boolean isDownUntold = undersized == null
+                && understood.disks().stream()
+                        .anyMatch(disk -> disk.state() == Disk.State.DOWN && disk.usedBytes() == Disk.UNKNOWN);
         final List<TargetRow> holding = rows.stream()
                 .filter(row -> row.loadBytes() > 0 || (isDownUntold && row.role() == BalanceRole.LOST))
                 .toList();
         final List<TargetRow> lost =
                 holding.stream().filter(row -> row.role() == BalanceRole.LOST).toList();
         final long lostBytes = lost.stream().mapToLong(TargetRow::loadBytes).sum();
-        if (lostBytes == 0) {
+        if (lostBytes == (undersized == null ? 0 : undersized.missingBytes())) {
             return null;
         }
         final long total = holding.stream().mapToLong(TargetRow::loadBytes).sum();
@@ -79,7 +83,7 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final int leastSpare =
                 known != null ? widest - known.dataSegments() : widths == 0 || (widths & 1L << 1) != 0 ? 0 : 1;
         final int mostSpare = known != null ? leastSpare : widest - 1;
-        final double data = known == null ? total : known.netBytes(total);
+        final double data = understood.dataShare(pool) * (known == null ? total : known.netBytes(total));
         final double average = share * widest;
 
         final List<NodeRow> hit = places(lost, fleet, nodesApart);

@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param drain null: no chunk leaves.
  * @param risk  null: no data is on lost chunks.
+ * @param undersized null: no copies were missing before. Those that were count as lost.
+ * @param dataShare the part of what chunks hold that a move copies; the rest is metadata.
  */
 record Moves(
         BalanceRow balance,
         List<TargetRow> targets,
         @Nullable DrainRow drain,
-        @Nullable LossRisk risk) {
+        @Nullable LossRisk risk,
+        @Nullable Undersized undersized,
+        double dataShare) {
     /** By the pool's name and the tier, of a sandbox whose lost chunks are REMOVING too. */
     static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final Understood understood) {
         final BlockingQueries queries = sandbox.queries();
@@ -37,8 +41,9 @@ record Moves(
         final Map<List<Object>, Moves> all = new HashMap<>();
         for (final BalanceRow pool : queries.moves().balance().pools()) {
             final List<TargetRow> targets = queries.moves().targets(pool.pool(), pool.tier());
+            final String name = fleet.poolName(pool.pool());
             all.put(
-                    List.of(fleet.poolName(pool.pool()), pool.tier()),
+                    List.of(name, pool.tier()),
                     new Moves(
                             pool,
                             targets,
@@ -51,7 +56,10 @@ record Moves(
                                     fleet,
                                     widths.getOrDefault(List.<Object>of(pool.pool(), pool.tier()), 0L),
                                     understood,
-                                    nodesApart)));
+                                    name,
+                                    nodesApart),
+                            understood.undersized(name),
+                            understood.dataShare(name)));
         }
         return all;
     }
@@ -77,24 +85,38 @@ record Moves(
         return drain != null && drain.lessSpread();
     }
 
+    /** Of the copies that were missing before. */
+    long completedBytes() {
+        return data(undersizedBytes());
+    }
+
     long rebuiltBytes() {
-        return load(BalanceRole.LOST);
+        return data(load(BalanceRole.LOST) - undersizedBytes());
     }
 
     long drainedBytes() {
-        return load(BalanceRole.LEAVES);
+        return data(load(BalanceRole.LEAVES));
     }
 
     long balancedBytes() {
-        return isBalanced() ? balance.toMoveBytes() : 0;
+        return isBalanced() ? data(balance.toMoveBytes()) : 0;
     }
 
     long totalBytes() {
-        return rebuiltBytes() + drainedBytes() + balancedBytes();
+        return completedBytes() + rebuiltBytes() + drainedBytes() + balancedBytes();
     }
 
     long busiestBytes() {
-        return Math.round(balance.busiestBytes() * shareOfWay());
+        return data(Math.round(balance.busiestBytes() * shareOfWay()));
+    }
+
+    /** So many bytes on the disks without their metadata. */
+    long data(final long bytes) {
+        return dataShare == 1 ? bytes : Math.round(bytes * dataShare);
+    }
+
+    private long undersizedBytes() {
+        return undersized == null ? 0 : undersized.missingBytes();
     }
 
     /** The engine leaves small differences alone, though it has targets for them. */
@@ -104,7 +126,7 @@ record Moves(
 
     /** How far chunks below their targets get towards them: without balance, only as far as what leaves fills them. */
     private double shareOfWay() {
-        final long leaving = rebuiltBytes() + drainedBytes();
+        final long leaving = load(BalanceRole.LOST) + load(BalanceRole.LEAVES);
         return isBalanced() ? 1 : (double) leaving / Math.max(1, leaving + balance.toMoveBytes());
     }
 

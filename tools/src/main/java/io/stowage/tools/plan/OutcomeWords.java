@@ -2,6 +2,7 @@ package io.stowage.tools.plan;
 
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -13,10 +14,13 @@ import java.util.function.Function;
 
 /** What becomes of a pool, for somebody who does not know Stowage: a table of before and after, and a paragraph on each thing that happens. */
 final class OutcomeWords {
-    private static final int LABEL_WIDTH = 24;
+    private static final int LABEL_WIDTH = 25;
 
     /** A smaller difference in fill needs no explanation. */
     private static final int NOTICED_PPM = 20_000;
+
+    /** A larger one is more than balance leaves by default, on disks of a usual size. */
+    private static final int FAR_APART_PPM = 100_000;
 
     private final Understood understood;
     private final Vocabulary words;
@@ -32,6 +36,10 @@ final class OutcomeWords {
         final List<String> lines = new ArrayList<>(table(pool));
         final Map<String, String> paragraphs = new LinkedHashMap<>();
         final Moves moves = pool.moves();
+        final PoolFigures after = pool.after();
+        if (moves.undersized() != null) {
+            paragraphs.put("today", moves.undersized().sentence(words));
+        }
         if (!moves.fits()) {
             paragraphs.put("missing", missing(moves));
         }
@@ -50,7 +58,9 @@ final class OutcomeWords {
                                     : moves.fits()
                                             ? ""
                                             : "; about "
-                                                    + Text.bytes(Math.min(moves.rebuiltBytes(), moves.missingBytes()))
+                                                    + Text.bytes(Math.min(
+                                                            moves.completedBytes() + moves.rebuiltBytes(),
+                                                            moves.data(moves.missingBytes())))
                                                     + " of copies cannot be rebuilt until what is missing is added"));
         }
         if (moves.isFeasible() && moves.isLessSpread()) {
@@ -60,6 +70,14 @@ final class OutcomeWords {
                             + (understood.disks().isEmpty()
                                     ? ""
                                     : "; a rule that demands one copy in each would leave the data degraded"));
+        } else if (after != null
+                && after.room().nodes() == after.worst().widest()
+                && after.fullestPpm() - after.emptiestPpm() > NOTICED_PPM
+                && moves.balance().boundChunks() > 0) {
+            paragraphs.put(
+                    "uneven",
+                    "with " + words.nodes(after.room().nodes()) + " for as many copies, each " + words.node()
+                            + " holds one copy of everything, whatever its size; the smallest limits the room");
         } else if (moves.isFeasible()
                 && moves.balance().boundChunks() > 0
                 && moves.balance().fullestAfterPpm() - moves.balance().emptiestAfterPpm() > NOTICED_PPM) {
@@ -68,8 +86,16 @@ final class OutcomeWords {
                     words.disks(moves.balance().boundChunks())
                             + " cannot be as full as the others, or as empty: copies must stay in different "
                             + words.node() + "s, racks and zones, and these differ in size");
+        } else if (after != null
+                && after.fullestPpm() - after.emptiestPpm() > FAR_APART_PPM
+                && moves.balancedBytes() == 0
+                && moves.balance().leftOutChunks() == 0) {
+            paragraphs.put(
+                    "uneven",
+                    "Stowage moves data in pieces, and leaves alone "
+                            + (words.disk().equals("OSD") ? "an " : "a ") + words.disk()
+                            + " that is only a few pieces or a few percent off its share");
         }
-        final PoolFigures after = pool.after();
         if (after != null && Forecast.newBytes(after, understood.redundancy()) == 0) {
             paragraphs.put("new data", PoolWords.newData(after, understood.redundancy(), words));
         }
@@ -98,7 +124,7 @@ final class OutcomeWords {
         if (redundancy != null) {
             rows.put("  before redundancy", one -> Text.bytes(redundancy.netBytes(Forecast.newBytes(one, redundancy))));
         }
-        rows.put("room to rebuild", this::losable);
+        rows.put("can rebuild the loss of", this::losable);
         final PoolFigures after = pool.after();
         final int column = 3
                 + rows.values().stream()
@@ -124,26 +150,40 @@ final class OutcomeWords {
             return "no second copy";
         }
         final List<String> ways = PoolWords.losable(pool.room(), words);
-        return ways.isEmpty() ? "not one " + words.disk() : String.join(" or ", ways);
+        if (!ways.isEmpty()) {
+            return String.join(" or ", ways);
+        }
+        // With as many nodes as copies, only another disk of the same node can take a lost one.
+        final boolean lacksNode = pool.room().nodes() < pool.worst().widest()
+                || pool.room().chunks() == pool.worst().widest();
+        return lacksNode ? "nothing: no spare " + words.node() : "nothing: too little room";
     }
 
     String missing(final Moves moves) {
         final String room = "about " + Text.bytes(moves.missingBytes());
         final DrainRow drain = Objects.requireNonNull(moves.drain());
         if (moves.missingNodes() == 0) {
-            return room + " more room, on new " + words.node() + "s or the smallest ones";
+            return room + " more room in all, on new " + words.node() + "s or the smallest ones";
         }
         return Text.count(moves.missingNodes(), "more " + words.node())
-                + (moves.missingBytes() == 0 ? "" : " with room for " + room) + ": the data needs "
-                + words.nodes(Math.max(1, drain.widest())) + " to keep its copies apart, and has "
-                + Text.count(drain.places()) + " left in service";
+                + (moves.missingBytes() == 0
+                        ? ""
+                        : " with " + room + " of room" + (moves.missingNodes() == 1 ? "" : " in all"))
+                + ": the data needs "
+                + words.nodes(Math.max(1, drain.widest())) + " to keep its copies apart, and would have "
+                + Text.count(drain.places()) + " in service";
     }
 
     private String moves(final Moves moves) {
         if (moves.totalBytes() == 0) {
-            return "nothing: no " + words.disk() + " is far enough from its share";
+            return moves.dataShare() == 0
+                    ? "nothing: only metadata is stored"
+                    : "nothing: no " + words.disk() + " is far enough from its share";
         }
         final List<String> parts = new ArrayList<>();
+        if (moves.completedBytes() > 0) {
+            parts.add(Text.bytes(moves.completedBytes()) + " to make the copies that are missing today");
+        }
         if (moves.rebuiltBytes() > 0) {
             parts.add(Text.bytes(moves.rebuiltBytes()) + " to rebuild what is lost");
         }
@@ -167,7 +207,7 @@ final class OutcomeWords {
                 + "/s (--speed)"
                 + (redundancy != null
                                 && redundancy.dataSegments() > 1
-                                && pool.moves().rebuiltBytes() > 0
+                                && pool.moves().completedBytes() + pool.moves().rebuiltBytes() > 0
                         ? "; not counted is that the code reads " + redundancy.dataSegments()
                                 + " bytes for each that it rebuilds"
                         : "");
@@ -181,9 +221,7 @@ final class OutcomeWords {
                 "no data for good if its copies are spread evenly over the racks; else " + most;
             case NONE_IF_SPREAD_OVER_ZONES ->
                 "no data for good if its copies are spread evenly over the zones; else " + most;
-            case POSSIBLE ->
-                most + " for good: whatever had more copies there than it can spare"
-                        + (understood.redundancy() == null ? " (--redundancy tells how many that are)" : "");
+            case POSSIBLE -> most + " for good: " + whatIsLost();
             case CERTAIN ->
                 (risk.leastLostBytes() >= risk.mostLostBytes()
                                 ? amount(risk.mostLostBytes(), risk)
@@ -192,12 +230,28 @@ final class OutcomeWords {
         };
     }
 
+    private String whatIsLost() {
+        final Redundancy redundancy = understood.redundancy();
+        final String where = " on the lost " + words.disk() + 's';
+        if (redundancy == null) {
+            return "any data that has too many of its copies" + where + " (--redundancy tells how many that is)";
+        }
+        return "any data that has "
+                + (redundancy.dataSegments() == 1
+                        ? "all its copies"
+                        : "fewer than " + redundancy.dataSegments() + " shards left without those")
+                + where;
+    }
+
     private static String amount(final long bytes, final LossRisk risk) {
         return Text.bytes(bytes) + (risk.isNet() ? " of data" : " (all copies counted)");
     }
 
     String lasts(final PoolOutcome pool) {
         final long days = Objects.requireNonNull(pool.days());
+        if (Forecast.newBytes(Objects.requireNonNull(pool.after()), understood.redundancy()) == 0) {
+            return "none to grow into";
+        }
         final LocalDate until = pool.until(forecast.today());
         final boolean isOneOfSeveral =
                 forecast.pools().stream().filter(other -> other.days() != null).count() > 1;
@@ -213,7 +267,10 @@ final class OutcomeWords {
 
     /** No more exact than an estimate is. */
     static String about(final long seconds) {
-        final long minutes = Math.ceilDiv(seconds, 60);
+        if (seconds < 60) {
+            return "less than a minute";
+        }
+        final long minutes = Math.round(seconds / 60.0);
         final long hours = Math.round(seconds / 3_600.0);
         return "about "
                 + (minutes < 120

@@ -1,6 +1,7 @@
 package io.stowage.tools.plan;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.tools.ExitCode;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
@@ -19,6 +20,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +44,7 @@ import picocli.CommandLine.Spec;
             "What-ifs can be combined:",
             "  stowage plan --of osd-df-tree.json --add 'rack of 20 hosts' --drain rack1",
             "  stowage plan --lose rack --grow 2TiB/day",
+            "Exit status 4: it does not fit, or data is lost for certain.",
             "",
             "What to save for --of:",
             "  Ceph       ceph osd df tree -f json",
@@ -51,7 +54,7 @@ import picocli.CommandLine.Spec;
             "  SeaweedFS  echo volume.list | weed shell",
             "  a table    CSV with headings like node, rack, disks, disk size, used"
         })
-public final class Plan implements Runnable {
+public final class Plan implements Callable<Integer> {
     private static final List<String> OF_A_SERVER = List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
 
     @Spec
@@ -94,26 +97,26 @@ public final class Plan implements Runnable {
     public Plan() {}
 
     @Override
-    public void run() {
+    public Integer call() {
         check();
         final Terminal terminal = Stowage.of(spec).terminal();
         if (!files.isEmpty()) {
             final Inventory inventory = Inventories.read(files, hints);
             try (Sandbox sandbox = InventoryLoader.load(inventory)) {
-                answer(sandbox, Understood.of(inventory, sandbox));
+                return answer(sandbox, Understood.of(inventory, sandbox));
             }
         } else if (directory != null) {
             try (Sandbox sandbox =
                     StateCopy.ofDirectory(directory, point, Stowage.of(spec).overrides(), terminal)) {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
-                answer(
+                return answer(
                         sandbox,
                         Understood.of("the journal of " + directory + " at " + time, sandbox, hints.redundancy()));
             }
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.redundancy()));
+                return answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.redundancy()));
             }
         }
     }
@@ -124,7 +127,7 @@ public final class Plan implements Runnable {
         }
     }
 
-    private void answer(final Sandbox sandbox, final Understood understood) {
+    private int answer(final Sandbox sandbox, final Understood understood) {
         final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
         final Instant now = point.equals(PointInLog.END)
                 ? Instant.now()
@@ -135,13 +138,26 @@ public final class Plan implements Runnable {
                 : today;
         final Terminal terminal = Stowage.of(spec).terminal();
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+        return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
     }
 
     private void check() {
         final ParseResult told = spec.commandLine().getParseResult();
-        final boolean namesServer = OF_A_SERVER.stream().anyMatch(told::hasMatchedOption);
-        if ((files.isEmpty() ? 0 : 1) + (directory == null ? 0 : 1) + (namesServer ? 1 : 0) > 1) {
-            throw wrong("plan for what? Name one of: files by --of, a data directory, a server");
+        final List<String> sources = new ArrayList<>();
+        if (!files.isEmpty()) {
+            sources.add("files (--of)");
+        }
+        if (directory != null) {
+            sources.add("a data directory (" + directory + ')');
+        }
+        final List<String> ofServer =
+                OF_A_SERVER.stream().filter(told::hasMatchedOption).toList();
+        if (!ofServer.isEmpty()) {
+            sources.add("a server (" + String.join(", ", ofServer) + ')');
+        }
+        if (sources.size() > 1) {
+            throw wrong(
+                    "you named " + String.join(" and ", sources) + ", and a plan is for one of them; keep only one");
         }
         if (directory != null && Files.isRegularFile(directory)) {
             throw wrong(directory + " is a file; an inventory is read by --of " + directory);

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ final class PoolWords {
     static List<String> of(final PoolFigures pool, final Understood understood, final int width) {
         final Vocabulary words = understood.words();
         final HeadroomRow room = pool.room();
-        return List.of(
+        final List<String> lines = new ArrayList<>(List.of(
                 "  " + words.title(room) + ": "
                         + words.disks(pool.diskCount())
                         + (room.chunks() == pool.diskCount()
@@ -27,7 +28,12 @@ final class PoolWords {
                         + " on " + words.nodes(room.nodes()),
                 Text.wrap("    fill      ", fill(pool, words), width),
                 Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width),
-                Text.wrap("    loss      ", loss(pool, words), width));
+                Text.wrap("    loss      ", loss(pool, words), width)));
+        final Undersized undersized = understood.undersized(room.name());
+        if (undersized != null) {
+            lines.add(1, Text.wrap("    copies    ", undersized.sentence(words), width));
+        }
+        return lines;
     }
 
     private static String fill(final PoolFigures pool, final Vocabulary words) {
@@ -43,14 +49,14 @@ final class PoolWords {
     static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy, final Vocabulary words) {
         final HeadroomRow room = pool.room();
         if (redundancy != null && room.nodes() < redundancy.segments()) {
-            return "none: with " + redundancy + " it takes " + words.nodes(redundancy.segments());
+            return "none: with " + redundancy + " it takes " + words.nodes(redundancy.segments()) + inService(room);
         }
         if (room.newBytes() == 0) {
             return room.keptBytes() > 0
                     ? "none: the rest is kept free for a rebuild"
                     : "none: too few " + words.node() + "s have room";
         }
-        return "may take " + Text.bytes(room.newBytes()) + " of the disks"
+        return "may take " + Text.bytes(room.newBytes()) + " of the " + words.disk() + 's'
                 + (redundancy == null
                         ? ""
                         : ", which is " + Text.bytes(redundancy.netBytes(room.newBytes())) + " of data with "
@@ -67,7 +73,7 @@ final class PoolWords {
             return "nothing is stored yet";
         }
         if (worst.widest() == 1) {
-            return "data has no second copy: what a lost disk held cannot be rebuilt";
+            return "data has no second copy: what a lost " + words.disk() + " held cannot be rebuilt";
         }
         final List<String> ways = losable(room, words);
         if (!ways.isEmpty()) {
@@ -78,11 +84,12 @@ final class PoolWords {
                             : "");
         }
         if (room.nodes() < worst.widest() || (room.nodes() == worst.widest() && worst.rebuiltBytes() == 0)) {
-            return "what is lost can be rebuilt only on a further " + words.node() + ": data is spread over "
-                    + words.nodes(worst.widest());
+            return "what is lost can be rebuilt only on a further " + words.node() + ": it takes "
+                    + words.nodes(worst.widest()) + " to keep the copies apart" + inService(room);
         }
         if (worst.missingBytes() == 0) {
-            return "the disks in service have too little room to rebuild all after the loss of the largest";
+            return "the " + words.disk()
+                    + "s in service have too little room to rebuild all after the loss of the largest";
         }
         return "if "
                 + (worst.domain() == FailureDomain.CHUNK
@@ -91,6 +98,10 @@ final class PoolWords {
                 + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
                 + Text.bytes(worst.heldBytes())
                 + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
+    }
+
+    private static String inService(final HeadroomRow room) {
+        return ", and " + Text.count(room.nodes()) + (room.nodes() == 1 ? " is" : " are") + " in service";
     }
 
     /** Each of them could be lost and rebuilt. */

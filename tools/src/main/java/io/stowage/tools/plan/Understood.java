@@ -1,9 +1,12 @@
 package io.stowage.tools.plan;
 
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.engine.state.Setting;
 import io.stowage.tools.inventory.Disk;
 import io.stowage.tools.inventory.Inventory;
 import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
@@ -11,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param source     the system of an inventory, or which of Stowage's states it is.
  * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many, unless one is told.
  * @param disks      of an inventory; none for Stowage's own state.
+ * @param undersized those of its pools that lack copies.
  */
 record Understood(
         String source,
@@ -31,9 +34,31 @@ record Understood(
         long usedBytes,
         @Nullable Redundancy redundancy,
         List<Disk> disks,
+        List<Undersized> undersized,
         List<String> notes) {
 
     static Understood of(final Inventory inventory, final Sandbox sandbox) {
+        final Redundancy redundancy = Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL);
+        final Vocabulary words = Vocabulary.of(inventory.system());
+        final List<String> notes = new ArrayList<>(inventory.notes());
+        notes.addAll(sandbox.notes());
+        final long metadata =
+                inventory.disks().stream().mapToLong(Disk::metadataBytes).sum();
+        if (metadata > 0) {
+            notes.add("Of what is used, " + Text.bytes(inventory.usedBytes() - metadata) + " is data and "
+                    + Text.bytes(metadata)
+                    + " metadata. Only data counts as moved or lost. Fill and room count both, as if metadata followed the data"
+                    + (metadata > inventory.usedBytes() / 2
+                            ? "; with so much of it, the fill after a change is only rough."
+                            : "."));
+        }
+        notes.add("Room is counted by Stowage's limits, not by "
+                + (inventory.system().equals("Ceph") ? "your full ratios" : "your system's")
+                + ": new data fills each " + words.disk() + " to " + limit(sandbox, ConfigKey.HEADROOM_NEW_PPM)
+                + " at most and a rebuild to " + limit(sandbox, ConfigKey.HEADROOM_PROTECT_PPM)
+                + ", and new data leaves room to rebuild the largest " + words.disk()
+                + " where it can be rebuilt. Room counts in pieces of "
+                + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so a smaller gap is none.");
         return new Understood(
                 inventory.system(),
                 inventory.nodes().size(),
@@ -42,10 +67,19 @@ record Understood(
                 inventory.disks().size(),
                 inventory.capacityBytes(),
                 inventory.usedBytes(),
-                Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL),
+                redundancy,
                 inventory.disks(),
-                Stream.concat(inventory.notes().stream(), sandbox.notes().stream())
-                        .toList());
+                Undersized.of(inventory.disks(), redundancy),
+                notes);
+    }
+
+    private static String limit(final Sandbox sandbox, final ConfigKey headroom) {
+        final long ppm = sandbox.queries().config().stream()
+                .filter(row -> row.key() == headroom)
+                .findFirst()
+                .orElseThrow()
+                .value();
+        return Text.percent(1_000_000 - ppm, 1_000_000);
     }
 
     static Understood of(final String source, final Sandbox sandbox, final @Nullable Redundancy redundancy) {
@@ -65,6 +99,7 @@ record Understood(
                 status.capacityAllocated() + status.performanceAllocated(),
                 redundancy,
                 List.of(),
+                List.of(),
                 notes);
     }
 
@@ -74,7 +109,30 @@ record Understood(
 
     /** What stands behind a heading over the engine's answers. */
     String caveat() {
-        return (disks.isEmpty() ? "" : ", by Stowage's rules") + (isEstimated() ? ", from estimates" : "");
+        return disks.stream().anyMatch(disk -> disk.isEstimated() && disk.state() != Disk.State.OUT)
+                ? ", from estimates"
+                : "";
+    }
+
+    @Nullable
+    Undersized undersized(final String pool) {
+        return undersized.stream()
+                .filter(one -> one.pool().equals(pool))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The part of a pool's use that is data, not metadata. */
+    double dataShare(final String pool) {
+        long data = 0;
+        long metadata = 0;
+        for (final Disk disk : disks) {
+            if (disk.state() != Disk.State.OUT && InventoryLoader.pool(disk).equals(pool)) {
+                data += disk.dataBytes();
+                metadata += disk.metadataBytes();
+            }
+        }
+        return metadata == 0 ? 1 : (double) data / (data + metadata);
     }
 
     boolean isEstimated() {
@@ -113,15 +171,26 @@ record Understood(
 
     private static Map<String, @Nullable Object> json(final Disk disk) {
         return Json.object(
-                "name", disk.name(),
-                "node", disk.place().node(),
-                "rack", told(disk.place().rack()),
-                "zone", told(disk.place().zone()),
-                "class", told(disk.deviceClass()),
-                "capacityBytes", disk.capacityBytes(),
-                "usedBytes", disk.usedBytes() == Disk.UNKNOWN ? null : disk.usedBytes(),
-                "state", disk.state(),
-                "estimated", disk.isEstimated());
+                "name",
+                disk.name(),
+                "node",
+                disk.place().node(),
+                "rack",
+                told(disk.place().rack()),
+                "zone",
+                told(disk.place().zone()),
+                "class",
+                told(disk.deviceClass()),
+                "capacityBytes",
+                disk.capacityBytes(),
+                "usedBytes",
+                disk.usedBytes() == Disk.UNKNOWN ? null : disk.usedBytes(),
+                "metadataBytes",
+                disk.metadataBytes(),
+                "state",
+                disk.state(),
+                "estimated",
+                disk.isEstimated());
     }
 
     private static @Nullable String told(final String name) {

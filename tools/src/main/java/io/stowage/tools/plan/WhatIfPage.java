@@ -90,7 +90,7 @@ record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
             if (balanced > 0
                     && forecast.pools().stream()
                             .anyMatch(pool ->
-                                    pool.moves().rebuiltBytes() + pool.moves().drainedBytes() > 0)) {
+                                    pool.moves().totalBytes() > pool.moves().balancedBytes())) {
                 sentences.add("Of that, " + Text.bytes(balanced) + " only even out the fill.");
             }
         }
@@ -99,6 +99,18 @@ record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         }
         if (forecast.isFeasible()) {
             warn(words, sentences);
+        } else if (forecast.growth() != null) {
+            forecast.pools().stream()
+                    .filter(pool -> !pool.moves().fits()
+                            && forecast.growth().goesTo(pool.before().room().name()))
+                    .forEach(pool -> sentences.add("Until then there is no room to grow" + in(pool) + '.'));
+        }
+        for (final PoolOutcome pool : forecast.pools()) {
+            final Undersized lack = pool.moves().undersized();
+            if (lack != null) {
+                sentences.add("Today the data" + in(pool) + " has only " + lack.some(lack.heldCopies())
+                        + "; the plan counts all " + lack.redundancy().segments() + '.');
+            }
         }
         return String.join(" ", sentences);
     }

@@ -50,7 +50,8 @@ class PlanTest {
                 .startsWith("Understood\n  CSV: 4 nodes in 4 racks, 4 disks, 40 TiB (44.0 TB), 9 TiB used\n")
                 .containsSubsequence(
                         "3 replicas are assumed",
-                        "Today, by Stowage's rules\n",
+                        "new data fills each disk to 95.0 % at most",
+                        "Today\n",
                         "9 TiB of 40 TiB, 22.5 %; the fullest disk is disk 1 on d, 30.0 %",
                         "there is room to rebuild 1 rack, or 1 node, or 1 disk");
         final JsonNode pool = Cli.run("plan", "--of", file, "--redundancy", "2+1", "--json")
@@ -71,7 +72,9 @@ class PlanTest {
 
         assertThat(Cli.run("plan", file).complaint(2)).contains("--of " + file);
         assertThat(Cli.run("plan", "--of", file, "--connect", "ipc").complaint(2))
-                .contains("plan for what?");
+                .contains("you named files (--of) and a server (--connect)");
+        assertThat(Cli.run("plan", "--of", file, "--dir", scratch.toString()).complaint(2))
+                .contains("files (--of) and a server (--dir)");
         assertThat(Cli.run("plan", scratch.toString(), "--fill", "50%").complaint(2))
                 .contains("files of --of");
         assertThat(Cli.run("plan", "--of", file, "--fill", "0.6").complaint(2)).contains("like 60%");

@@ -7,9 +7,11 @@ import io.stowage.tools.Cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +78,7 @@ class WhatIfPlanTest {
         // 60 TiB, and six disks that may be filled to 99 %.
         fourNodes("75%");
         assertTib(pool("--drain a"), "/missingBytes", 0.6);
-        assertThat(run("--drain a").text()).startsWith("It does not fit. It takes about 614 GiB more room");
+        assertThat(no("--drain a")).startsWith("It does not fit. It takes about 614 GiB more room");
         assertThat(ask("--drain a --add 1 disk to each node").get("feasible").booleanValue())
                 .isTrue();
     }
@@ -107,9 +109,9 @@ class WhatIfPlanTest {
         assertTib(three, "/loss/leastLostBytes", 10 / 3.0);
         assertTib(three, "/loss/mostLostBytes", 10);
 
-        assertThat(run("--lose a --redundancy 1").text()).startsWith("Data is lost: 10 TiB of data for good.");
+        assertThat(no("--lose a --redundancy 1")).startsWith("Data is lost: 10 TiB of data for good.");
         assertThat(run("--lose a:1 b:1 c:1").text()).startsWith("Data may be lost: up to 5 TiB of data for good");
-        assertThat(run("--lose *").text()).startsWith("Data is lost: 13.3 TiB of data for good.");
+        assertThat(no("--lose *")).startsWith("Data is lost: 13.3 TiB of data for good.");
     }
 
     @Test
@@ -117,7 +119,8 @@ class WhatIfPlanTest {
         table("node,size,used", "a,1TiB,30%");
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("CERTAIN");
 
-        table("node,size,used", "a,1TiB,30%", "b,1TiB,30%");
+        // These two cannot each hold one copy of everything.
+        table("node,size,used", "a,1TiB,30%", "b,1TiB,15%");
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("POSSIBLE");
 
         table(
@@ -207,6 +210,77 @@ class WhatIfPlanTest {
                 .doesNotContain("chunk", "extent", "segment");
     }
 
+    @Test
+    void shouldTellInCephsWordsThatAClusterIsUndersized() throws IOException {
+        undersizedCeph();
+
+        assertThat(unwrapped(Cli.run("plan", "--of", scratch.resolve("disks").toString())
+                        .text()))
+                .contains(
+                        "only 2 of the 3 replicas exist",
+                        "3 hosts to keep the copies apart, and 2 are in service",
+                        "40.7 MiB is data and 2.6 GiB metadata",
+                        "not by your full ratios",
+                        "weight 1.0 = 1 TiB")
+                .doesNotContain("pool", "node", "disk", "zone", "from estimates");
+        assertThat(unwrapped(no("--lose host-a --grow 1GiB/day")))
+                .contains(
+                        "2 more hosts with about 2.7 GiB of room in all",
+                        "You lose no data for good",
+                        "no room to grow",
+                        "nothing: no spare host")
+                .doesNotContain("pool", "node", "disk");
+        assertThat(pool("--lose host-a,host-c").at("/loss/leastLostBytes").longValue())
+                .isCloseTo(20_826 * 1_024L, within(1_024L));
+    }
+
+    @Test
+    void shouldMakeTheMissingReplicaAndMoveNoMetadata() throws IOException {
+        undersizedCeph();
+
+        final JsonNode added = pool("--add 2 hosts");
+        assertThat(added.at("/after/fullestPpm").intValue()).isCloseTo(885_709 * 3 / 4, within(100));
+        assertThat(added.get("completedBytes").longValue()).isEqualTo(20_826 * 1_024L);
+        assertThat(added.get("rebuiltBytes").longValue()).isZero();
+        assertThat(added.get("loss").isNull()).isTrue();
+
+        assertThat(pool("--add 2 hosts --drain host-a").at("/after/emptiestPpm").intValue())
+                .isGreaterThan(880_000);
+        assertThat(unwrapped(run("--add 2 hosts --drain host-a --grow 1GiB/day").text()))
+                .startsWith("It fits: 40.6 MiB to move, in less than a minute")
+                .contains("none to grow into")
+                .doesNotContain("less than a day");
+    }
+
+    @Test
+    void shouldCountTheCopiesThatExistInAnyInventory() throws IOException {
+        table("node,size,used,state", "a,1TiB,30%,up", "b,1TiB,30%,up", "c,1TiB,,down");
+        assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("NONE");
+        assertTib(pool("--add 1 node"), "/after/usedBytes", 0.9);
+
+        // Two shards of 2+2 are left, and none is to spare.
+        assertThat(pool("--lose a --redundancy 2+2").at("/loss/lostForGood").stringValue())
+                .isEqualTo("CERTAIN");
+
+        table("node,size,used", "a,600TiB,50%", "b,600TiB,50%");
+        assertTib(pool("--add 1 node"), "/completedBytes", 300);
+    }
+
+    @Test
+    void shouldSayWhyTheFillStaysUneven() throws IOException {
+        table("node,size,used", "a,1TiB,80%", "b,1TiB,80%", "c,2TiB,40%");
+        assertThat(unwrapped(run("--balance").text())).contains("each node holds one copy of everything");
+
+        table("node,size,used", "a,1GiB,60%", "b,1GiB,50%", "c,1GiB,50%", "d,1GiB,40%");
+        assertThat(unwrapped(run("--balance").text())).contains("Nothing has to move", "moves data in pieces");
+    }
+
+    @Test
+    void shouldRoundATimeToTheNearest() {
+        assertThat(LongStream.of(14, 61, 100).mapToObj(OutcomeWords::about))
+                .containsExactly("less than a minute", "about 1 minute", "about 2 minutes");
+    }
+
     private static void assertTib(final JsonNode pool, final String path, final double tib) {
         assertThat(pool.at(path).longValue() / TIB).as(path).isCloseTo(tib, within(0.001));
     }
@@ -216,7 +290,30 @@ class WhatIfPlanTest {
     }
 
     private JsonNode ask(final String options) {
-        return run(options + " --json").json().get("whatIf");
+        final Cli.Result result = run(options + " --json");
+        assertThat(result.err()).isEmpty();
+        final JsonNode answer = Cli.parse(result.out()).get("whatIf");
+        assertThat(result.status()).isEqualTo(answer.get("feasible").booleanValue() ? 0 : 4);
+        return answer;
+    }
+
+    /** The text of an answer that is no. */
+    private String no(final String options) {
+        final Cli.Result result = run(options);
+        assertThat(result.status()).isEqualTo(4);
+        return result.out();
+    }
+
+    private static String unwrapped(final String text) {
+        return text.replaceAll("\\s+", " ");
+    }
+
+    /** Two hosts at 88.6 %, each with 20.3 MiB of data and the rest metadata, and a third whose OSD is out. */
+    private void undersizedCeph() throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/inventories/ceph-osd-df-tree.json"),
+                scratch.resolve("disks"),
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Cli.Result run(final String options) {

@@ -1,15 +1,19 @@
-package io.stowage.tools.plan;
+package io.stowage.tools.inventory;
 
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.codecs.Tier;
 import io.stowage.tools.output.Text;
 
 /** What the people who run a system call its parts. */
-record Vocabulary(String node, String disk, String pool) {
+public record Vocabulary(String node, String disk, String pool) {
+    /** Stowage's pool for the disks that have no class. */
+    public static final String DEFAULT_POOL = "default";
+
     private static final Vocabulary CEPH = new Vocabulary("host", "OSD", "class");
     private static final Vocabulary HADOOP = new Vocabulary("datanode", "disk", "pool");
 
-    static Vocabulary of(final String system) {
+    /** Stowage's own words where the system has no others. */
+    public static Vocabulary of(final String system) {
         return switch (system) {
             case "Ceph" -> CEPH;
             case "HDFS", "Ozone" -> HADOOP;
@@ -18,21 +22,23 @@ record Vocabulary(String node, String disk, String pool) {
     }
 
     /** Whether the system lists all disks of a node as one. */
-    boolean hasOneDiskPerNode() {
+    public boolean hasOneDiskPerNode() {
         return equals(HADOOP);
     }
 
-    String nodes(final long count) {
+    /** As in {@code 3 hosts}. */
+    public String nodes(final long count) {
         return Text.count(count, node);
     }
 
-    String disks(final long count) {
+    /** As in {@code 3 OSDs}. */
+    public String disks(final long count) {
         return Text.count(count, disk);
     }
 
     /** A pool of Stowage is no pool of Ceph, but its OSDs of one class. */
-    String title(final HeadroomRow room) {
-        if (equals(CEPH) && room.name().equals(InventoryLoader.DEFAULT_POOL)) {
+    public String title(final HeadroomRow room) {
+        if (equals(CEPH) && room.name().equals(DEFAULT_POOL)) {
             return "all OSDs";
         }
         return pool + ' ' + room.name() + (room.tier() == Tier.CAPACITY ? "" : ", performance tier");
