@@ -78,7 +78,15 @@ class AdoptIT {
         ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
         try (ServerProcess server = run("serve", "--dir", member.toString())) {
             server.await("member 0 of cluster ");
-            ServerProcess.run(Program.present(), "chunk", "register", "127.0.0.41:9000", "--dir", member.toString());
+            ServerProcess.run(
+                    Program.present(),
+                    "chunk",
+                    "register",
+                    "127.0.0.41:9000",
+                    "--dir",
+                    member.toString(),
+                    "--timeout",
+                    "60");
             final ServerProcess copy =
                     run("cluster", "backup", "--once", "--dir", member.toString(), "--to", backup.toString());
             assertThat(copy.awaitExit()).as("%s", copy.output()).isZero();
@@ -97,7 +105,8 @@ class AdoptIT {
 
         try (ServerProcess server = run("serve", "--dir", restored.toString(), "--port", "0")) {
             server.await("serving cluster ");
-            assertThat(ServerProcess.run(Program.present(), "chunk", "list", "--dir", restored.toString()))
+            assertThat(ServerProcess.run(
+                            Program.present(), "chunk", "list", "--dir", restored.toString(), "--timeout", "60"))
                     .contains("127.0.0.41");
             requireIdsRaised(restored);
         }
@@ -125,7 +134,14 @@ class AdoptIT {
     /** Id 2 may have been given since the backup. */
     private static void requireIdsRaised(final Path directory) {
         assertThat(ServerProcess.run(
-                        Program.present(), "chunk", "register", "127.0.0.42:9000", "--dir", directory.toString()))
+                        Program.present(),
+                        "chunk",
+                        "register",
+                        "127.0.0.42:9000",
+                        "--timeout",
+                        "60",
+                        "--dir",
+                        directory.toString()))
                 .containsPattern("chunk \\d{9,} is registered");
     }
 
