@@ -1,5 +1,6 @@
 package io.stowage.tools.released;
 
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
 import io.stowage.tools.ServerProcess;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -56,6 +58,16 @@ final class Servers implements AutoCloseable {
     /** Runs a scenario of queries. */
     Answers ask(final String questions) {
         return Answers.of(questions, run(questions));
+    }
+
+    /** Members raise the level once all have agreed, which may be long after they answer. */
+    void awaitNewestLevel() {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
+        while (Cli.parse(run("{\"command\":\"status\"}\n")).get("level").intValue() < RulesLevel.NEWEST) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError("the level of the rules has not risen");
+            }
+        }
     }
 
     /** Runs a scenario; returns when all its commands are acknowledged. */
