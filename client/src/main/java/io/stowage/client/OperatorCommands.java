@@ -37,6 +37,7 @@ import io.stowage.codecs.RebalanceWindowEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.RemovalQueryEncoder;
 import io.stowage.codecs.RemoveChunkEncoder;
+import io.stowage.codecs.RemoveChunksEncoder;
 import io.stowage.codecs.RemoveEmEncoder;
 import io.stowage.codecs.RemoveNodeEncoder;
 import io.stowage.codecs.RemovePoolEncoder;
@@ -55,6 +56,7 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.RegistrationWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -63,6 +65,9 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** What an operator can send, message by message; {@link OperatorClient} carries it. */
 abstract sealed class OperatorCommands permits OperatorClient {
+    /** Chunks that {@link #removeChunks} takes: so many fit through the smallest channel. */
+    public static final int MAX_CHUNKS_OF_A_SET = 1_000;
+
     private final CommandIdentity identity;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -281,6 +286,24 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long removeChunk(final int chunk) {
         return send(begin(new RemoveChunkEncoder()).chunk(chunk));
+    }
+
+    /**
+     * Starts the evacuation of a set of chunks at once, so that none takes what leaves another. Needs level 3 of the rules.
+     *
+     * @param chunks ids, 1,000 at most.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     * @throws IllegalArgumentException if they are more.
+     */
+    public long removeChunks(final Collection<Integer> chunks) {
+        if (chunks.size() > MAX_CHUNKS_OF_A_SET) {
+            throw new IllegalArgumentException(
+                    chunks.size() + " chunks are more than " + MAX_CHUNKS_OF_A_SET + "; split the set");
+        }
+        final RemoveChunksEncoder message = begin(new RemoveChunksEncoder());
+        final RemoveChunksEncoder.ChunksEncoder set = message.chunksCount(chunks.size());
+        chunks.forEach(chunk -> set.next().chunk(chunk));
+        return send(message);
     }
 
     /**

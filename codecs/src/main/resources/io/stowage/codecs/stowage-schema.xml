@@ -438,6 +438,13 @@
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
 
+  <sbe:message name="RemoveChunks" id="36" sinceVersion="3" description="Starts the evacuation of a set of chunks at once, so that none takes what leaves another. Those that are REMOVING stay so; where one is unknown, nothing changes">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <group name="chunks" id="2" dimensionType="groupSizeEncoding" description="The set">
+      <field name="chunk" id="3" type="uint32" description="Chunk id"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="CancelRemoval" id="26" description="Back from REMOVING to IN_USE">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>

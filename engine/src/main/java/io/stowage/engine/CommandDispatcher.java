@@ -354,6 +354,7 @@ final class CommandDispatcher {
             case RenameNodeDecoder.TEMPLATE_ID -> nodeCommands.renameNode(command);
             case FindPeersDecoder.TEMPLATE_ID -> peerCommands.find(command);
             case DiskGoneDecoder.TEMPLATE_ID -> diskGone.diskGone(command);
+            case RemoveChunksDecoder.TEMPLATE_ID -> chunkCommands.removeChunks(command);
             case HoldCapabilityDecoder.TEMPLATE_ID -> capabilities.hold(command);
             default -> onBalanceCommand(command, templateId);
         }

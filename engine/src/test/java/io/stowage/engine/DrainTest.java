@@ -8,7 +8,9 @@ import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.DrainReplyDecoder;
 import io.stowage.codecs.EmsQueryEncoder;
 import io.stowage.codecs.EmsReplyDecoder;
+import io.stowage.codecs.RemoveChunksEncoder;
 import io.stowage.codecs.ResultCode;
+import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,25 @@ class DrainTest {
 
         fleet.remove(2);
         assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.FALSE);
+    }
+
+    @Test
+    void shouldMarkAllOfASetOrNone() {
+        fleet.chunks(10, "a", "b", "c", "d", "e", "f");
+        fleet.report();
+        fleet.remove(2);
+
+        assertThat(removeTogether(1, 99)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(fleet.status().removing()).isEqualTo(1);
+        assertThat(removeTogether(1, 2, 3)).isEqualTo(ResultCode.OK);
+        assertThat(fleet.drain().startBytes()).isEqualTo(30 * EngineFixture.EXTENT);
+    }
+
+    private ResultCode removeTogether(final int... chunks) {
+        final RemoveChunksEncoder command = fleet.local.begin(new RemoveChunksEncoder(), fleet.operator());
+        final RemoveChunksEncoder.ChunksEncoder set = command.chunksCount(chunks.length);
+        Arrays.stream(chunks).forEach(chunk -> set.next().chunk(chunk));
+        return fleet.local.submit(command.encodedLength());
     }
 
     @Test

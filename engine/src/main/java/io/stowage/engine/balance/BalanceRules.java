@@ -93,6 +93,11 @@ public final class BalanceRules {
         return Math.max(IDLE_PERIODS * config.value(Setting.BALANCE_PERIOD_MS), 2 * confirmationMs());
     }
 
+    /** How late a run may end whatever its speed: what a plan leaves undone waits for the next, and a move whose grant was lost until it is forgotten. */
+    public long tailMs() {
+        return 2 * confirmationMs() + config.value(Setting.BALANCE_PERIOD_MS);
+    }
+
     /** So long a move may take until its end is reported, at least. */
     long confirmationMs() {
         return Math.max(

@@ -7,6 +7,7 @@ import io.stowage.codecs.CompleteRemovalDecoder;
 import io.stowage.codecs.MoveChunkDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkDecoder;
+import io.stowage.codecs.RemoveChunksDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
@@ -43,6 +44,7 @@ public final class ChunkCommands {
     private final ChunkPlaces places;
     private final Replies replies;
     private final RemoveChunkDecoder removeChunk = new RemoveChunkDecoder();
+    private final RemoveChunksDecoder removeChunks = new RemoveChunksDecoder();
     private final CancelRemovalDecoder cancelRemoval = new CancelRemovalDecoder();
     private final CompleteRemovalDecoder completeRemoval = new CompleteRemovalDecoder();
     private final MoveChunkDecoder moveChunk = new MoveChunkDecoder();
@@ -94,9 +96,35 @@ public final class ChunkCommands {
             replies.send(command, ResultCode.CONFLICT, Reason.ALREADY_REMOVING, 0, removeChunk.chunk());
             return;
         }
+        startRemoval(command, chunk);
+        replies.send(command, ResultCode.OK);
+    }
+
+    /** Starts the evacuation of a set. One by one, the first segments would go to the chunks that are marked last, and move twice. */
+    public void removeChunks(final CommandContext command) {
+        for (final RemoveChunksDecoder.ChunksDecoder set = setOf(command); set.hasNext(); ) {
+            if (find(command, set.next().chunk()) == RowTable.NONE) {
+                return;
+            }
+        }
+        for (final RemoveChunksDecoder.ChunksDecoder set = setOf(command); set.hasNext(); ) {
+            final int chunk = chunks.findById((int) set.next().chunk());
+            if (!chunks.isRemoving(chunk)) {
+                startRemoval(command, chunk);
+            }
+        }
+        replies.send(command, ResultCode.OK);
+    }
+
+    private RemoveChunksDecoder.ChunksDecoder setOf(final CommandContext command) {
+        return removeChunks
+                .wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version())
+                .chunks();
+    }
+
+    private void startRemoval(final CommandContext command, final int chunk) {
         states.adminState(command, chunk, AdminState.REMOVING);
         moves.removalChanged(chunk, command.timestampMs());
-        replies.send(command, ResultCode.OK);
     }
 
     /** Takes a chunk back into use. */

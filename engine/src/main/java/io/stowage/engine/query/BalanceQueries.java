@@ -17,12 +17,10 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
-import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -32,11 +30,7 @@ import java.util.function.IntPredicate;
 
 /** What balance would move, and why it runs or not: planned anew for each answer, so it looks at every chunk. */
 final class BalanceQueries {
-    /** What one plan leaves undone waits for the next, and the last one finds that all is done. */
-    private static final int TAIL_PERIODS = 4;
-
     private final Replies replies;
-    private final ConfigTable config;
     private final SteeringTable steering;
     private final PlanTable plan;
     private final PoolTable pools;
@@ -58,7 +52,6 @@ final class BalanceQueries {
 
     BalanceQueries(
             final Tables tables, final Replies replies, final CandidateIndex index, final BalanceTargets targets) {
-        config = tables.config;
         steering = tables.steering;
         plan = tables.plan;
         pools = tables.pools;
@@ -115,12 +108,7 @@ final class BalanceQueries {
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         final long movedBytes = pools.run(pool, tier, Run.MOVED_BYTES);
         final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.underWay();
-        time.find(
-                leftBytes,
-                movedBytes,
-                rules.runningMs(pool, tier),
-                imbalance.rounds(),
-                TAIL_PERIODS * config.value(Setting.BALANCE_PERIOD_MS));
+        time.find(leftBytes, movedBytes, rules.runningMs(pool, tier), imbalance.rounds(), rules.tailMs());
         row.toMoveBytes(imbalance.surplus())
                 .underWayBytes(imbalance.underWay())
                 .movedBytes(movedBytes)

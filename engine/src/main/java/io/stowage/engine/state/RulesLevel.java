@@ -2,6 +2,7 @@ package io.stowage.engine.state;
 
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.LeaveOutOfBalanceDecoder;
+import io.stowage.codecs.RemoveChunksDecoder;
 
 /**
  * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
@@ -68,8 +69,10 @@ public final class RulesLevel {
      * all have to leave it out alike.
      */
     public static int ofCommand(final int templateId) {
-        return templateId == DiskGoneDecoder.TEMPLATE_ID || templateId == LeaveOutOfBalanceDecoder.TEMPLATE_ID
-                ? V0_3
-                : V0_1;
+        return switch (templateId) {
+            case DiskGoneDecoder.TEMPLATE_ID, LeaveOutOfBalanceDecoder.TEMPLATE_ID, RemoveChunksDecoder.TEMPLATE_ID ->
+                V0_3;
+            default -> V0_1;
+        };
     }
 }

@@ -56,7 +56,7 @@ public enum HealthCode {
     /** After a start from a backup or copy. */
     STATE_RESTORED(
             "The state is from a backup or copy, and extent managers have not reported since, or chunks that are not LOST were not heard. What was stored since the backup is not counted yet, and its room may be promised again.",
-            "start those that do not run, also those that joined after the backup, and see that they have this server's address and secrets. Repeat what was changed of settings, pools and nodes since; remove again what was removed, by 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
+            "wait a minute: those that run report by themselves. Start the others, also those that joined after the backup, and see that they have this server's address and secrets. Repeat what was changed of settings, pools and nodes since; only what had been removed since the backup is removed again, by 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
             Level.WARN),
     /** Nothing can be placed. */
     NO_CHUNK_USABLE(
@@ -190,12 +190,12 @@ public enum HealthCode {
     /** Little room. */
     POOL_NEARLY_FULL(
             "85 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that.",
-            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even",
             Level.WARN),
     /** No room. */
     POOL_FULL(
             "95 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that. New data is refused, or will be soon.",
-            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even",
             Level.ERROR),
     /** Uneven pools that stay so. */
     BALANCE_STUCK(

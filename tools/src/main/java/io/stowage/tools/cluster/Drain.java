@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.OperatorClient;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Outcome;
@@ -22,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -138,10 +140,24 @@ final class Drain {
         // Declared lost first: else a move from it would begin that cannot end.
         silent.forEach(chunk ->
                 require(operator.command(() -> operator.client().declareLost(chunk.chunk())), Reason.NOT_DISCONNECTED));
-        // All are marked before anything waits, so that none takes what leaves another.
-        inUse.forEach(chunk ->
-                require(operator.command(() -> operator.client().removeChunk(chunk.chunk())), Reason.ALREADY_REMOVING));
+        inUse.stream()
+                .map(ChunkRow::chunk)
+                .gather(Gatherers.windowFixed(OperatorClient.MAX_CHUNKS_OF_A_SET))
+                .forEach(this::mark);
         await(options.waits());
+    }
+
+    /** At once, so that none takes what leaves another; one by one where the server does not know that command. */
+    private void mark(final List<Integer> set) {
+        if (set.size() > 1) {
+            final Outcome together = operator.command(() -> operator.client().removeChunks(set));
+            if (together.isOk()) {
+                require(together, Reason.ALREADY_REMOVING);
+                return;
+            }
+        }
+        set.forEach(chunk ->
+                require(operator.command(() -> operator.client().removeChunk(chunk)), Reason.ALREADY_REMOVING));
     }
 
     boolean isDone() {

@@ -141,7 +141,7 @@ class DiagnosisTest {
                         "pool default, CAPACITY, takes only 1 TiB of new data",
                         List.of(new Concern("pool", 1, "default, CAPACITY", "9 of 10 TiB usable, 90.0 %; 10 TiB raw")),
                         "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks"
-                                + " would give. To come below 85 %, it needs about 602 GiB more of disks, or 512 GiB less"
+                                + " would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even. To come below 85 %, it needs about 602 GiB more of disks, or 512 GiB less"
                                 + " of data with its replicas"));
 
         seen.headroom = room(9 * TIB, 0);

@@ -155,8 +155,7 @@ class BalanceAndDrainIT {
         try (BlockingOperator operator = operator(fleet, clients)) {
             assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
-            leaving.forEach(chunk ->
-                    operator.command(() -> operator.client().removeChunk(chunk)).orThrow());
+            operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
             store.await(() -> {
                 final long askedAtMs = forecasts.nowMs();
                 for (final DrainRow row : operator.moves().drain(List.of())) {
