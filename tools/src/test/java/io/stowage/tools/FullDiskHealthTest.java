@@ -119,7 +119,8 @@ class FullDiskHealthTest {
                         "SERVER_DISK_FULL",
                         effect + ": the disk of " + disk.root().resolve("data"),
                         "make room")
-                .containsPattern("has 2[01][0-9.]+ MiB free, 224(\\.0)? MiB are needed");
+                // The server may have looked while the disk was being filled: any figure up to the limit is right.
+                .containsPattern("has (2[01][0-9]|22[0-4])(\\.[0-9])? MiB free, 224(\\.0)? MiB are needed");
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address)
                         .out()
                         .replaceAll("\\s+", " "))
