@@ -23,9 +23,10 @@ final class Ioctl {
      * Makes the call.
      *
      * @param name what is asked of whom, for a refusal
+     * @return what the driver returned, 0 or more
      * @throws IOException if the kernel refuses or this system is not supported
      */
-    static void call(final OpenFile file, final long request, final String name, final MemorySegment argument)
+    static int call(final OpenFile file, final long request, final String name, final MemorySegment argument)
             throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             final MemorySegment callState = CallState.allocate(arena);
@@ -33,6 +34,7 @@ final class Ioctl {
             if (result < 0) {
                 throw new SystemCallException("ioctl " + name, CallState.errno(callState));
             }
+            return result;
         } catch (final Throwable e) {
             throw Libc.failure(e);
         }

@@ -1,0 +1,128 @@
+package io.stowage.probe;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds the real disks behind a block device, in sysfs: from a partition to its disk, and from device mapper, software
+ * RAID and bcache to their members ({@code slaves}), to any depth. A loop device counts as a disk. So does an NVMe
+ * namespace with several paths: the kernel hides the paths, and sends a command along one that works.
+ */
+final class DiskStack {
+    private static final int FILE_TYPE_MASK = 0xf000;
+    private static final int BLOCK_DEVICE = 0x6000;
+
+    private final Path sys;
+
+    DiskStack(final KernelRoots roots) {
+        sys = roots.sys();
+    }
+
+    static boolean isBlockDevice(final Path path) throws IOException {
+        return ((int) Files.getAttribute(path, "unix:mode") & FILE_TYPE_MASK) == BLOCK_DEVICE;
+    }
+
+    /** The names of the disks behind a device's node. */
+    List<String> behindNode(final Path node) throws IOException {
+        return behind(List.of(folderOfNode(node)));
+    }
+
+    /** The names of the disks behind a device such as {@code md0} or {@code sda1}. */
+    List<String> behindName(final String name) throws IOException {
+        final Path whole = sys.resolve("block").resolve(name);
+        return behind(List.of(Files.exists(whole) ? whole : sys.resolve("class/block").resolve(name)));
+    }
+
+    /** The names of the disks behind a file system. */
+    List<String> behind(final FileSystemReport fileSystem) throws IOException {
+        if (fileSystem.type().equals("btrfs")) {
+            return behind(membersOfBtrfs(Path.of(fileSystem.device())));
+        }
+        final String number = fileSystem.deviceNumber();
+        if (number.isEmpty() || number.startsWith("0:")) {
+            throw new IOException(fileSystem.mountPoint() + ": the kernel names no disk behind " + fileSystem.type()
+                    + " (" + fileSystem.device() + ")");
+        }
+        return behind(List.of(sys.resolve("dev/block").resolve(number)));
+    }
+
+    private List<String> behind(final List<Path> devices) throws IOException {
+        final SortedSet<String> disks = new TreeSet<>();
+        final Set<Path> seen = new HashSet<>();
+        for (final Path device : devices) {
+            descend(device, seen, disks);
+        }
+        return List.copyOf(disks);
+    }
+
+    private static void descend(final Path device, final Set<Path> seen, final Set<String> disks) throws IOException {
+        final Path folder = device.toRealPath();
+        if (!seen.add(folder)) {
+            return;
+        }
+        if (Files.exists(folder.resolve("partition"))) {
+            descend(folder.resolve(".."), seen, disks);
+            return;
+        }
+        final List<Path> members = entriesOf(folder.resolve("slaves"));
+        if (members.isEmpty()) {
+            disks.add(String.valueOf(folder.getFileName()));
+        }
+        for (final Path member : isMultipath(folder) ? onePathOf(members) : members) {
+            if (Files.exists(member)) {
+                descend(member, seen, disks);
+            } else {
+                // Pulled while in use: the link stays and leads nowhere. Its reading will say that it is gone.
+                disks.add(String.valueOf(member.getFileName()));
+            }
+        }
+    }
+
+    private static boolean isMultipath(final Path folder) {
+        return KernelText.text(folder.resolve("dm/uuid")).orElse("").startsWith("mpath-");
+    }
+
+    // All paths lead to the same disk, which must not count twice.
+    private static List<Path> onePathOf(final List<Path> paths) {
+        final Stream<Path> working = paths.stream()
+                .filter(path -> Set.of("running", "live")
+                        .contains(KernelText.text(path.resolve("device/state")).orElse("")));
+        return Stream.concat(working, paths.stream()).limit(1).toList();
+    }
+
+    // A mount of btrfs names one of its devices; the file system's own folder names them all.
+    private List<Path> membersOfBtrfs(final Path node) throws IOException {
+        final Path mounted = folderOfNode(node).toRealPath();
+        for (final Path fileSystem : entriesOf(sys.resolve("fs/btrfs"))) {
+            final Path members = fileSystem.resolve("devices");
+            if (Files.exists(members.resolve(String.valueOf(mounted.getFileName())))) {
+                return entriesOf(members);
+            }
+        }
+        return List.of(mounted);
+    }
+
+    // How the C library packs both numbers: see major(3).
+    private Path folderOfNode(final Path node) throws IOException {
+        final long number = (long) Files.getAttribute(node, "unix:rdev");
+        final long major = ((number >>> 8) & 0xfff) | ((number >>> 32) & 0xfffff000L);
+        final long minor = (number & 0xff) | ((number >>> 12) & 0xffffff00L);
+        return sys.resolve("dev/block").resolve(major + ":" + minor);
+    }
+
+    private static List<Path> entriesOf(final Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        }
+    }
+}
