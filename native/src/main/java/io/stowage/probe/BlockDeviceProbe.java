@@ -33,7 +33,8 @@ public final class BlockDeviceProbe {
     }
 
     /**
-     * The block devices of this machine; virtual ones with nothing in them (a loop device without a file) are left out.
+     * The block devices of this machine; virtual ones with nothing in them (a loop device without a file) are left out,
+     * and so are the single paths to an NVMe drive.
      *
      * @return by name, or why they cannot be listed
      */
@@ -52,7 +53,7 @@ public final class BlockDeviceProbe {
             final List<BlockDeviceReport> reports = new ArrayList<>();
             for (final Path folder : deviceFolders()) {
                 final SysfsBlockDevice device = new SysfsBlockDevice(roots, folder);
-                if (!device.isEmpty()) {
+                if (!device.isEmpty() && !device.isHidden()) {
                     reports.add(report(device, deadline));
                 }
             }

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Asks what may never answer. A call on a dead file server or a failing disk sleeps in the kernel where nothing can
@@ -22,14 +23,19 @@ final class BoundedCalls {
      * @return the answer, the question's failure, or that none came in time
      */
     <T> Reading<T> call(final String subject, final long limitNs, final ReadingSource<T> source) {
+        return begin(subject, limitNs, source).get();
+    }
+
+    /** As {@link #call}, for several questions at once: asks now, and the supplier waits for what is left of the time. */
+    <T> Supplier<Reading<T>> begin(final String subject, final long limitNs, final ReadingSource<T> source) {
         if (limitNs <= 0) {
-            return Reading.unavailable(subject + ": not asked, the time of the whole probe was over; allow it more");
+            return () -> Reading.unavailable(subject + ": not asked, the time of the whole probe was over; allow it more");
         }
         if (Thread.currentThread().isInterrupted()) {
-            return cancelled(subject);
+            return () -> cancelled(subject);
         }
         if (!unanswered.add(subject)) {
-            return Reading.unavailable(
+            return () -> Reading.unavailable(
                     subject + ": still no answer to an earlier question; it is still at work or hangs");
         }
         final CompletableFuture<Reading<T>> answer = new CompletableFuture<>();
@@ -38,10 +44,16 @@ final class BoundedCalls {
         } catch (final OutOfMemoryError e) {
             // What Thread.start throws when the system grants no further thread.
             unanswered.remove(subject);
-            return Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
+            return () -> Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
         }
+        final Deadline deadline = new Deadline(limitNs);
+        return () -> await(subject, answer, limitNs, deadline);
+    }
+
+    private static <T> Reading<T> await(
+            final String subject, final CompletableFuture<Reading<T>> answer, final long limitNs, final Deadline deadline) {
         try {
-            return answer.get(limitNs, TimeUnit.NANOSECONDS);
+            return answer.get(deadline.limitNs(limitNs), TimeUnit.NANOSECONDS);
         } catch (final TimeoutException e) {
             return Reading.unavailable(subject + ": no answer within " + TimeUnit.NANOSECONDS.toMillis(limitNs)
                     + " ms; the device or server behind it may hang");

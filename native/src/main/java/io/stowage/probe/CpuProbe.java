@@ -78,7 +78,7 @@ public final class CpuProbe {
                         .map(name -> name.replace("\0", "")));
     }
 
-    private static Reading<CpuSet> cpuList(final Path file) {
+    static Reading<CpuSet> cpuList(final Path file) {
         return KernelText.possiblyBlank(file).flatMap(list -> {
             try {
                 return Reading.measured(CpuSet.parse(list));

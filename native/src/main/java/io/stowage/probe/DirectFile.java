@@ -15,13 +15,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A file of the probe's own, open with {@code O_DIRECT} where the file system allows it. It loses its name right after
- * it is created, so nobody else can open it and not even a killed JVM leaves it behind; its space is free again once it
- * is closed. One thread only.
+ * A file of the probe's own, open with {@code O_DIRECT} where the file system allows it. It has no name, so nobody
+ * else can open it and not even a killed JVM leaves it behind; its space is free again once it is closed. One thread
+ * only.
  */
 final class DirectFile implements AutoCloseable {
     /** The alignment that every file system accepts, used where the kernel does not say one. */
     static final int FALLBACK_ALIGNMENT_BYTES = 4096;
+
+    /** The file may take this part of what is free: a probe must not be what fills a disk. */
+    static final int FREE_SPACE_PART = 4;
 
     private static final String NAME_PREFIX = ".stowage-probe-";
 
@@ -67,6 +70,15 @@ final class DirectFile implements AutoCloseable {
     }
 
     private static OpenFile createNameless(final Path directory, final int flags) throws IOException {
+        try {
+            return OpenFile.createNameless(directory, flags);
+        } catch (final SystemCallException refused) {
+            // Some file systems have no O_TMPFILE. Any other reason will come again.
+            return createAndUnlink(directory, flags);
+        }
+    }
+
+    private static OpenFile createAndUnlink(final Path directory, final int flags) throws IOException {
         final Path path = directory.resolve(NAME_PREFIX + UUID.randomUUID());
         final OpenFile file;
         try {
@@ -120,11 +132,20 @@ final class DirectFile implements AutoCloseable {
      * @param lengthBytes its length, a multiple of {@link #blockBytes}
      */
     MemorySegment buffer(final int lengthBytes) {
-        final int alignmentBytes = switch (mode) {
+        return arena.allocate(lengthBytes, alignmentBytes());
+    }
+
+    /** How a buffer must be aligned in memory. */
+    int alignmentBytes() {
+        return switch (mode) {
             case ReadMode.Direct direct -> direct.memoryAlignmentBytes();
             case ReadMode.Buffered buffered -> FALLBACK_ALIGNMENT_BYTES;
         };
-        return arena.allocate(lengthBytes, alignmentBytes);
+    }
+
+    /** The file itself, for reads and writes with buffers of the caller's. */
+    OpenFile open() {
+        return file;
     }
 
     /**

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Finds the real disks behind a path, and asks each for its health: NVMe drives by admin commands, ATA disks by
  * {@code SG_IO}. It only reads, wakes no sleeping disk, and throws nothing. Drives answer only to root.
  *
- * <p>The search and each disk have the time limit once. Keep one probe for all rounds: a disk that still owes an answer
+ * <p>The search has the time limit, and so have the disks, which are asked at once. Keep one probe for all rounds: a disk that still owes an answer
  * is not asked again, and its reading says so at once. Thread-safe, but two threads that ask one disk at the same moment
  * get that reading too.
  */
@@ -47,7 +49,7 @@ public final class DiskHealthProbe {
      * @return by name, or why they cannot be found
      */
     public Reading<List<DiskHealth>> behind(final Path path) {
-        return disksBehind(path).map(names -> names.stream().map(this::of).toList());
+        return disksBehind(path).map(names -> of(names, answerLimitNs));
     }
 
     /** The names of the real disks behind a path, as {@link #behind} finds them; no disk is asked. */
@@ -72,18 +74,27 @@ public final class DiskHealthProbe {
      * @param name the kernel's, as in {@code nvme3n1}
      */
     public DiskHealth of(final String name) {
-        return of(name, answerLimitNs);
+        return of(List.of(name), answerLimitNs).getFirst();
     }
 
-    DiskHealth of(final String name, final long limitNs) {
-        return new DiskHealth(name, calls.call("SMART of " + name, limitNs, () -> read(name)));
+    /** The health of real disks, within one time for all of them. */
+    List<DiskHealth> of(final List<String> names, final long limitNs) {
+        final List<Supplier<Reading<DiskHealthReport>>> answers = names.stream()
+                .map(name -> calls.begin("SMART of " + name, limitNs, () -> read(name)))
+                .toList();
+        return IntStream.range(0, names.size())
+                .mapToObj(i -> new DiskHealth(names.get(i), answers.get(i).get()))
+                .toList();
     }
 
     // Commands go only to disks that sysfs shows to understand them: some USB bridges and RAID adapters hang on others.
     private DiskHealthReport read(final String name) throws IOException {
         final Path folder = roots.sys().resolve("block").resolve(name);
         if (!Files.isDirectory(folder)) {
-            throw new IOException(name + " is gone: there is no " + folder);
+            throw new IOException(
+                    Files.isDirectory(roots.sys().resolve("block"))
+                            ? name + " is gone: there is no " + folder
+                            : name + ": no sysfs is mounted on " + roots.sys());
         }
         final Path node = new SysfsBlockDevice(roots, folder).node();
         if (name.startsWith("nvme")) {

@@ -34,10 +34,9 @@ final class DiskStack {
         return behind(List.of(folderOfNode(node)));
     }
 
-    /** The names of the disks behind a device such as {@code md0} or {@code sda1}. */
+    /** The names of the disks behind a whole device such as {@code md0}. */
     List<String> behindName(final String name) throws IOException {
-        final Path whole = sys.resolve("block").resolve(name);
-        return behind(List.of(Files.exists(whole) ? whole : sys.resolve("class/block").resolve(name)));
+        return behind(List.of(sys.resolve("block").resolve(name)));
     }
 
     /** The names of the disks behind a file system. */

@@ -1,6 +1,8 @@
 package io.stowage.probe;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +52,9 @@ final class KernelText {
      * @throws IOException if it cannot be read
      */
     static String contentOf(final Path file) throws IOException {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        // Through a buffer: the kernel gives a sysctl to the first read alone, however little that asks for.
+        try (InputStream content = new BufferedInputStream(Files.newInputStream(file))) {
+            return new String(content.readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException e) {
             // A driver's refusal comes as an exception that names no file.
             final String reason = ReadingSource.reasonOf(e);

@@ -21,8 +21,6 @@ final class LatencyMeasurement {
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final long FIRST_BUCKET_NS = 1024;
     private static final double BUCKET_RATIO = 2.0;
-    /** The file may take this part of what is free: a probe must not be what fills a disk. */
-    private static final int FREE_SPACE_PART = 4;
 
     private final DirectReadLatency.Bounds bounds;
     private final BooleanSupplier cancelled;
@@ -62,7 +60,7 @@ final class LatencyMeasurement {
     private void checkSpace() throws IOException {
         final long availableBytes =
                 FileSystemSpace.of(StatVfs.of(bounds.directory())).availableBytes();
-        if (availableBytes / FREE_SPACE_PART < bounds.fileBytes()) {
+        if (availableBytes / DirectFile.FREE_SPACE_PART < bounds.fileBytes()) {
             throw new IOException(bounds.directory() + ": only " + availableBytes + " bytes are free, and the probe's "
                     + bounds.fileBytes() + " may take at most a quarter; free space or lower fileBytes");
         }

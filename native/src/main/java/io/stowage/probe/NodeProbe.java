@@ -3,6 +3,11 @@ package io.stowage.probe;
 import io.stowage.probe.linux.Platform;
 import io.stowage.probe.linux.Uname;
 import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,6 +23,8 @@ public final class NodeProbe {
     private final FileSystemProbe fileSystems;
     private final BlockDeviceProbe blockDevices;
     private final NetworkProbe network;
+    private final DiskHealthProbe disks;
+    private final DiskStack stack;
     private final BoundedCalls calls = new BoundedCalls();
     private final long answerLimitNs;
     private final long totalLimitNs;
@@ -30,12 +37,16 @@ public final class NodeProbe {
         fileSystems = new FileSystemProbe(context.roots, answerLimitNs);
         blockDevices = new BlockDeviceProbe(context.roots, answerLimitNs);
         network = new NetworkProbe(answerLimitNs);
+        disks = new DiskHealthProbe(context.roots, answerLimitNs);
+        stack = new DiskStack(context.roots);
     }
 
     /** Probes the machine once. */
     public NodeReport probe() {
         final Deadline deadline = new Deadline(totalLimitNs);
         final Reading<Uname> uname = ReadingSource.readingOf(Uname::current);
+        final Reading<List<FileSystemReport>> mounted = fileSystems.mounted(deadline);
+        final Reading<List<BlockDeviceReport>> devices = blockDevices.list(deadline);
         return new NodeReport(
                 hostName(uname, deadline),
                 uname.map(Uname::system).orElse(property("os.name")),
@@ -43,10 +54,27 @@ public final class NodeProbe {
                 uname.map(Uname::machine).orElse(property("os.arch")),
                 cpus.probe(),
                 memory.probe(),
-                fileSystems.mounted(deadline),
-                blockDevices.list(deadline),
+                mounted,
+                devices,
                 network.cards(deadline),
+                disksBehind(mounted.orElse(List.of()), devices.orElse(List.of())),
+                devices.map(all -> disks.of(realAmong(all), deadline.limitNs(answerLimitNs))),
                 deadline.elapsedNs());
+    }
+
+    private Map<Path, Reading<List<String>>> disksBehind(
+            final List<FileSystemReport> mounted, final List<BlockDeviceReport> devices) {
+        final Map<Path, Reading<List<String>>> behind = new LinkedHashMap<>();
+        mounted.forEach(each -> behind.put(each.mountPoint(), ReadingSource.readingOf(() -> stack.behind(each))));
+        devices.forEach(each -> behind.put(each.node(), ReadingSource.readingOf(() -> stack.behindName(each.name()))));
+        return Collections.unmodifiableMap(behind);
+    }
+
+    private static List<String> realAmong(final List<BlockDeviceReport> devices) {
+        return devices.stream()
+                .filter(device -> !device.virtual())
+                .map(BlockDeviceReport::name)
+                .toList();
     }
 
     /** The probe of the file systems alone: the one that {@link #probe} uses. */

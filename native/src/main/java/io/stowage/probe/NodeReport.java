@@ -1,6 +1,8 @@
 package io.stowage.probe;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a machine is made of, as measured at one moment.
@@ -12,6 +14,8 @@ import java.util.List;
  * @param fileSystems     the mounted real file systems
  * @param blockDevices    the block devices
  * @param networkCards    the network cards
+ * @param disksBehind     the names of the real disks behind each mount point, and behind each block device's node
+ * @param disks           the health of each real disk
  * @param elapsedNs       how long the probe took
  */
 public record NodeReport(
@@ -24,4 +28,6 @@ public record NodeReport(
         Reading<List<FileSystemReport>> fileSystems,
         Reading<List<BlockDeviceReport>> blockDevices,
         Reading<NetworkCards> networkCards,
+        Map<Path, Reading<List<String>>> disksBehind,
+        Reading<List<DiskHealth>> disks,
         long elapsedNs) {}

@@ -2,7 +2,6 @@ package io.stowage.probe;
 
 import io.stowage.probe.BlockDeviceReport.Geometry;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -13,7 +12,6 @@ final class SysfsBlockDevice {
     /** The unit of the file {@code size}, whatever the device's blocks are. */
     private static final long SECTOR_BYTES = 512;
 
-    private static final String NUMA_NODE = "numa_node";
     private static final String SERIAL = "serial";
 
     private final KernelRoots roots;
@@ -47,6 +45,11 @@ final class SysfsBlockDevice {
         return isVirtual() && sizeBytes().orElse(1L) == 0;
     }
 
+    /** Whether it is one of the paths to an NVMe drive, which has no node and is used through the drive's. */
+    boolean isHidden() {
+        return KernelText.flag(folder.resolve("hidden")).orElse(false);
+    }
+
     /** All that sysfs says, with the device's own answers. */
     BlockDeviceReport report(final Reading<Geometry> geometry) {
         return new BlockDeviceReport(
@@ -60,7 +63,7 @@ final class SysfsBlockDevice {
                 KernelText.flag(queue.resolve("rotational")),
                 KernelText.text(folder.resolve("device/model")),
                 KernelText.text(folder.resolve(SERIAL)).or(KernelText.text(folder.resolve("device/" + SERIAL))),
-                numaNode(),
+                SysfsNumaNode.of(roots, folder),
                 blockBytes("logical_block_size"),
                 blockBytes("physical_block_size"),
                 SysfsChoice.of(queue.resolve("scheduler")),
@@ -83,27 +86,11 @@ final class SysfsBlockDevice {
                         : Reading.measured(bytes.intValue()));
     }
 
+    // Not all below devices/virtual: an NVMe drive that may have several paths stands there too.
     private boolean isVirtual() {
         return realFolder()
-                .map(path -> path.startsWith(realSysRoot().resolve("devices/virtual")))
+                .map(path -> path.startsWith(realSysRoot().resolve("devices/virtual/block")))
                 .orElse(false);
-    }
-
-    // The node belongs to the controller or the bus above the device, and which of them says it differs by driver.
-    private Reading<Integer> numaNode() {
-        return realFolder().flatMap(start -> {
-            final Path top = realSysRoot();
-            for (Path level = start; level != null && !level.equals(top); level = level.getParent()) {
-                final Path file = level.resolve(NUMA_NODE);
-                if (Files.exists(file)) {
-                    return KernelText.number(file)
-                            .flatMap(node -> node < 0
-                                    ? Reading.unavailable(file + ": the kernel knows no NUMA node of " + name)
-                                    : Reading.measured(Math.toIntExact(node)));
-                }
-            }
-            return Reading.unavailable(start + ": neither it nor a device above it has a NUMA node");
-        });
     }
 
     private Reading<Path> realFolder() {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CrowdedDriver implements AutoCloseable {
     /** Heartbeats of a thousand streams for some tenths of a second, for which a driver may not run on a busy machine. */
-    static final int RECEIVE_BUFFER_BYTES = 4 << 20;
+    public static final int RECEIVE_BUFFER_BYTES = 4 << 20;
 
     private static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
 

@@ -53,11 +53,16 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
                 number(text(proc.resolve("sys/net/core/rmem_max"))));
     }
 
+    /** How many files a server must be allowed to map for so many sessions. */
+    public static long memoryMapsFor(final int sessionCount) {
+        return OTHERS + (long) MAPS_OF_A_SESSION * sessionCount;
+    }
+
     /** Which of them are too low for as many sessions as may be open: a sentence for each, with the command that raises it. */
     public List<String> warnings(final SessionContext sessions) {
         final List<String> warnings = new ArrayList<>();
         final String what = " for " + sessions.maxSessions() + " sessions (session.max-sessions)";
-        final long maps = OTHERS + (long) MAPS_OF_A_SESSION * sessions.maxSessions();
+        final long maps = memoryMapsFor(sessions.maxSessions());
         if (memoryMaps < maps) {
             warnings.add("vm.max_map_count is " + memoryMaps + ", and should be " + maps + what
                     + ": sysctl -w vm.max_map_count=" + maps + ", and the same in /etc/sysctl.d");

@@ -28,7 +28,7 @@ public final class OpenFile implements AutoCloseable {
     private final String name;
     private int descriptor;
 
-    private OpenFile(final String name, final int descriptor) {
+    OpenFile(final String name, final int descriptor) {
         this.name = name;
         this.descriptor = descriptor;
     }
@@ -51,6 +51,16 @@ public final class OpenFile implements AutoCloseable {
      */
     public static OpenFile create(final Path path, final int flags) throws IOException {
         return open(path, flags | OpenFlags.READ_WRITE | OpenFlags.CREATE | OpenFlags.EXCLUSIVE, 0x180);
+    }
+
+    /**
+     * Creates a file that never has a name, readable and writable by its owner alone.
+     *
+     * @param flags of {@link OpenFlags}, added to those for reading and writing
+     * @throws IOException if the kernel refuses, as it does on file systems that have no such files
+     */
+    public static OpenFile createNameless(final Path directory, final int flags) throws IOException {
+        return open(directory, flags | OpenFlags.READ_WRITE | OpenFlags.TEMPORARY | OpenFlags.EXCLUSIVE, 0x180);
     }
 
     private static OpenFile open(final Path path, final int flags, final int mode) throws IOException {

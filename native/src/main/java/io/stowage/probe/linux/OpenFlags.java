@@ -27,8 +27,19 @@ public final class OpenFlags {
     public static final int CLOSE_ON_EXEC = 0x80000;
     /** {@code O_DIRECT} of the processor this JVM runs on: past the page cache. */
     public static final int DIRECT = direct(Platform.current());
+    /** {@code O_TMPFILE} of the processor this JVM runs on: a file without a name, in the directory that is opened. */
+    public static final int TEMPORARY = temporary(Platform.current());
 
     private OpenFlags() {}
+
+    /** {@code O_TMPFILE} of a platform. It includes {@code O_DIRECTORY}, which differs by processor. */
+    static int temporary(final Platform platform) {
+        return switch (platform) {
+            case LINUX_X86_64 -> 0x410000;
+            case LINUX_AARCH64 -> 0x404000;
+            case UNSUPPORTED -> 0;
+        };
+    }
 
     /**
      * {@code O_DIRECT} of a platform.

@@ -6,10 +6,13 @@ import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.FileSystemSpace;
 import io.stowage.probe.LatencyReport;
 import io.stowage.probe.NodeReport;
+import io.stowage.probe.ReadMode;
 import io.stowage.probe.Reading;
 import io.stowage.tools.output.Column;
+import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Table;
 import io.stowage.tools.output.Text;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +50,8 @@ final class MachineText {
         return String.join("\n", lines);
     }
 
-    static String fileSystems(final Reading<List<FileSystemReport>> reading) {
+    static String fileSystems(final NodeReport report, final Look look) {
+        final Reading<List<FileSystemReport>> reading = report.fileSystems();
         final Optional<String> why = reading.whyUnavailable();
         if (why.isPresent()) {
             return "file systems: " + why.get();
@@ -62,18 +66,20 @@ final class MachineText {
                         Column.word("MOUNTED ON", FileSystemReport::mountPoint),
                         Column.word("TYPE", FileSystemReport::type),
                         Column.word("DEVICE", FileSystemReport::device),
-                        Column.word("NUMBER", row -> blank(row.deviceNumber())),
-                        Column.word("KIND", FileSystemReport::kind),
+                        Column.<FileSystemReport>word("NUMBER", row -> blank(row.deviceNumber())).minor(2),
+ Column.word("DISKS", row -> disksBehind(report, row.mountPoint())),
+                        Column.word("KIND", FileSystemReport::kind).minor(1),
                         Column.figure("SIZE", row -> bytes(row.space().map(FileSystemSpace::totalBytes))),
                         Column.figure("AVAILABLE", row -> bytes(row.space().map(FileSystemSpace::availableBytes))),
                         Column.word("", row -> row.readOnly() ? "read-only" : "")),
-                false);
+                look);
         final Set<String> reasons = new LinkedHashSet<>();
         rows.forEach(row -> row.space().whyUnavailable().ifPresent(reasons::add));
         return withReasons(table, reasons);
     }
 
-    static String blockDevices(final Reading<List<BlockDeviceReport>> reading) {
+    static String blockDevices(final NodeReport report, final Look look) {
+        final Reading<List<BlockDeviceReport>> reading = report.blockDevices();
         final Optional<String> why = reading.whyUnavailable();
         if (why.isPresent()) {
             return "block devices: " + why.get();
@@ -89,16 +95,16 @@ final class MachineText {
                 rows,
                 List.of(
                         Column.word("DEVICE", BlockDeviceReport::node),
-                        Column.word("NUMBER", row -> row.deviceNumber().orElse(UNKNOWN)),
+                        Column.<BlockDeviceReport>word("NUMBER", row -> row.deviceNumber().orElse(UNKNOWN)).minor(4),
                         Column.figure("SIZE", row -> bytes(row.sizeBytes())),
-                        Column.word("MEDIA", row -> media(row)),
+                        Column.word("MEDIA", row -> media(report, row)),
                         Column.figure("BLOCK", row -> block(row)),
                         Column.word("NUMA", row -> text(row.numaNode())),
-                        Column.word("SCHEDULER", row -> text(row.scheduler())),
-                        Column.word("CACHE", row -> text(row.writeCache())),
-                        Column.word("MODEL", row -> row.model().orElse("-")),
+                        Column.<BlockDeviceReport>word("SCHEDULER", row -> text(row.scheduler())).minor(3),
+                        Column.<BlockDeviceReport>word("CACHE", row -> text(row.writeCache())).minor(2),
+                        Column.<BlockDeviceReport>word("MODEL", row -> row.model().orElse("-")).minor(1),
                         Column.word("", row -> row.readOnly().orElse(false) ? "read-only" : "")),
-                false);
+                look);
         final Set<String> reasons = new LinkedHashSet<>();
         rows.forEach(row -> row.geometry().whyUnavailable().ifPresent(reasons::add));
         return withReasons(table, reasons);
@@ -117,7 +123,7 @@ final class MachineText {
                 measured,
                 List.of(
                         Column.word("READ LATENCY OF", LatencyReport::directory),
-                        Column.word("MODE", LatencyReport::mode),
+                        Column.word("MODE", row -> mode(row.mode())),
                         Column.figure("READS", row -> Text.count(row.readCount())),
                         Column.figure("BLOCK", row -> Text.bytes(row.blockBytes())),
                         Column.figure("MIN", row -> Text.latency(row.minNs())),
@@ -133,10 +139,23 @@ final class MachineText {
         return reasons.isEmpty() ? text : text + "\n  not measured: " + String.join("\n  not measured: ", reasons);
     }
 
-    private static String media(final BlockDeviceReport row) {
-        return row.virtual()
-                ? "virtual"
-                : row.rotational().map(spins -> spins ? "disk" : "flash").orElse(UNKNOWN);
+    static String mode(final ReadMode mode) {
+        return mode instanceof ReadMode.Direct ? "direct" : "page cache";
+    }
+
+    private static String disksBehind(final NodeReport report, final Path path) {
+        return report.disksBehind()
+                .getOrDefault(path, Reading.unavailable(""))
+                .map(names -> String.join(",", names))
+                .orElse("-");
+    }
+
+    private static String media(final NodeReport report, final BlockDeviceReport row) {
+        if (!row.virtual()) {
+            return row.rotational().map(spins -> spins ? "disk" : "flash").orElse(UNKNOWN);
+        }
+        final String disks = disksBehind(report, row.node());
+        return disks.equals(row.name()) || disks.equals("-") ? "virtual" : "on " + disks;
     }
 
     private static String block(final BlockDeviceReport row) {

@@ -1,0 +1,97 @@
+package io.stowage.probe;
+
+import io.stowage.probe.linux.FileIo;
+import io.stowage.probe.linux.IoUring;
+import io.stowage.probe.linux.OpenFile;
+import io.stowage.probe.linux.SystemCallException;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Two ways to keep a workload's queue full. Both return only when every request has come back, however long that takes:
+ * until then the kernel may write to their buffers.
+ */
+final class IoEngines {
+    private IoEngines() {}
+
+    /**
+     * Runs a workload through a ring.
+     *
+     * @throws IOException if the ring itself fails; the run has the failures of requests
+     */
+    static void byRing(final IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
+        final Arena arena = Arena.ofConfined();
+        try {
+            final MemorySegment[] buffers = run.buffersIn(arena.allocate(run.bufferBytes(), file.alignmentBytes()));
+            final long[] startsNs = new long[buffers.length];
+            final String what = (run.workload().writes() ? "write to " : "read from ") + file.open();
+            for (int place = 0; place < buffers.length; place++) {
+                startsNs[place] = addNext(ring, file.open(), run, buffers[place], place);
+            }
+            while (!ring.isIdle()) {
+                final int place = ring.awaitCompletion();
+                try {
+                    run.completed(ring.transferredBytes(what), System.nanoTime() - startsNs[place]);
+                } catch (final SystemCallException e) {
+                    run.failed(e);
+                }
+                startsNs[place] = addNext(ring, file.open(), run, buffers[place], place);
+            }
+        } finally {
+            // A ring that broke does not tell when the kernel is done with the buffers: they are given up, not freed.
+            if (ring.isIdle()) {
+                arena.close();
+            }
+        }
+    }
+
+    private static long addNext(
+            final IoUring ring, final OpenFile file, final WorkloadRun run, final MemorySegment buffer, final int tag) {
+        final long offsetBytes = run.next(buffer);
+        if (offsetBytes != WorkloadRun.DONE) {
+            if (run.workload().writes()) {
+                ring.addWrite(file, buffer, offsetBytes, tag);
+            } else {
+                ring.addRead(file, buffer, offsetBytes, tag);
+            }
+        }
+        return System.nanoTime();
+    }
+
+    /** Runs a workload by {@code pread} and {@code pwrite}, with a thread for each place in the queue. */
+    static void byThreads(final DirectFile file, final WorkloadRun run) {
+        try (Arena arena = Arena.ofShared()) {
+            final List<CompletableFuture<Void>> threads = new ArrayList<>();
+            try {
+                for (final MemorySegment buffer :
+                        run.buffersIn(arena.allocate(run.bufferBytes(), file.alignmentBytes()))) {
+                    final FileIo io = new FileIo(file.open(), arena);
+                    threads.add(CompletableFuture.runAsync(
+                            () -> work(io, run, buffer),
+                            task -> Thread.ofPlatform().daemon().name("probe queue").start(task)));
+                }
+            } catch (final OutOfMemoryError e) {
+                // What Thread.start throws when the system grants no further thread.
+                run.failed(new IOException("no threads for a queue of " + run.workload().queueDepth()
+                        + "; raise the limit of processes (ulimit -u)"));
+            }
+            CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new)).join();
+        }
+    }
+
+    private static void work(final FileIo io, final WorkloadRun run, final MemorySegment buffer) {
+        try {
+            for (long offset = run.next(buffer); offset != WorkloadRun.DONE; offset = run.next(buffer)) {
+                final long startNs = System.nanoTime();
+                final long bytes = run.workload().writes() ? io.write(buffer, offset) : io.read(buffer, offset);
+                run.completed(bytes, System.nanoTime() - startNs);
+            }
+        } catch (final IOException e) {
+            run.failed(e);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.stowage.probe;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the kernel's settings that bear on latency. Changes none of them. Stateless, thread-safe. */
+public final class TuningProbe {
+    private final KernelRoots roots;
+
+    /**
+     * A state in which an idle CPU sleeps: a C-state.
+     *
+     * @param exitLatencyUs how long the CPU takes to wake from it
+     */
+    public record IdleState(String name, long exitLatencyUs) {}
+
+    /** A probe of one machine. */
+    public TuningProbe(final KernelRoots roots) {
+        this.roots = roots;
+    }
+
+    /** What sets the clock rate of a CPU, as in {@code powersave}. Most virtual machines have none. */
+    public Reading<String> governor(final int cpu) {
+        return KernelText.text(folderOf(cpu).resolve("cpufreq/scaling_governor"));
+    }
+
+    /** The idle states that a CPU may enter: not those that are disabled, or slower than a limit that somebody has set. */
+    public Reading<List<IdleState>> idleStates(final int cpu) {
+        final Path folder = folderOf(cpu).resolve("cpuidle");
+        if (!Files.isDirectory(folder)) {
+            return Reading.unavailable(folder + ": no such file or directory");
+        }
+        final long limitUs = Math.min(machineLatencyLimitUs(), latencyLimitUs(cpu));
+        final List<IdleState> states = new ArrayList<>();
+        for (int index = 0; Files.isDirectory(folder.resolve("state" + index)); index++) {
+            final Path state = folder.resolve("state" + index);
+            final Reading<Long> latency = KernelText.number(state.resolve("latency"));
+            if (latency instanceof Reading.Unavailable<Long>(String reason)) {
+                return Reading.unavailable(reason);
+            }
+            if (!KernelText.flag(state.resolve("disable")).orElse(false) && latency.orElse(0L) <= limitUs) {
+                states.add(new IdleState(
+                        KernelText.text(state.resolve("name")).orElse("state" + index), latency.orElse(0L)));
+            }
+        }
+        return Reading.measured(List.copyOf(states));
+    }
+
+    /** The CPUs that share a core with this one, itself among them. */
+    public Reading<CpuSet> siblings(final int cpu) {
+        return CpuProbe.cpuList(folderOf(cpu).resolve("topology/thread_siblings_list"));
+    }
+
+    /** A number among the kernel's settings, by a name such as {@code vm.max_map_count}. */
+    public Reading<Long> sysctl(final String name) {
+        return KernelText.number(roots.proc().resolve("sys").resolve(name.replace('.', '/')));
+    }
+
+    /** Who waits for the kernel to compact memory when no huge page is free: {@code always}, {@code madvise}, and so on. */
+    public Reading<String> hugePageDefrag() {
+        return SysfsChoice.of(roots.sys().resolve("kernel/mm/transparent_hugepage/defrag"));
+    }
+
+    /** The memory node to which a network card is attached. */
+    public Reading<Integer> numaNodeOfCard(final String name) {
+        return SysfsNumaNode.of(roots, roots.sys().resolve("class/net").resolve(name));
+    }
+
+    // "n/a" allows no latency at all, and 0 any.
+    private long latencyLimitUs(final int cpu) {
+        final Path file = folderOf(cpu).resolve("power/pm_qos_resume_latency_us");
+        if (KernelText.text(file).orElse("").equals("n/a")) {
+            return 0;
+        }
+        final long limitUs = KernelText.number(file).orElse(0L);
+        return limitUs == 0 ? Long.MAX_VALUE : limitUs;
+    }
+
+    // Where tuned and the like hold their limit. Only root can read it.
+    private long machineLatencyLimitUs() {
+        try (InputStream limit = Files.newInputStream(roots.dev().resolve("cpu_dma_latency"))) {
+            final byte[] bytes = limit.readNBytes(Integer.BYTES);
+            return bytes.length < Integer.BYTES
+                    ? Long.MAX_VALUE
+                    : ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getInt();
+        } catch (final IOException unreadable) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    private Path folderOf(final int cpu) {
+        return roots.sys().resolve("devices/system/cpu/cpu" + cpu);
+    }
+}
