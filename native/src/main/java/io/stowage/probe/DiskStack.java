@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -79,9 +80,17 @@ final class DiskStack {
                 descend(member, seen, disks);
             } else {
                 // Pulled while in use: the link stays and leads nowhere. Its reading will say that it is gone.
-                disks.add(String.valueOf(member.getFileName()));
+                disks.add(diskOfLink(member));
             }
         }
+    }
+
+    // A partition's folder lies in its disk's, whose name it begins with. An NVMe drive's lies in its controller's.
+    private static String diskOfLink(final Path link) throws IOException {
+        final String name = String.valueOf(link.getFileName());
+        final String above = String.valueOf(
+                Files.readSymbolicLink(link).resolve("..").normalize().getFileName());
+        return name.matches(Pattern.quote(above) + "p?\\d+") ? above : name;
     }
 
     private static boolean isMultipath(final Path folder) {

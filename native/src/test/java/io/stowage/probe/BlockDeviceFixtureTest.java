@@ -181,7 +181,7 @@ final class BlockDeviceFixtureTest {
         // when / then
         assertThat(only(probe.list()).geometry())
                 .isEqualTo(Reading.unavailable(
-                        "ioctl BLKGETSIZE64 " + node + ": not a block device (ENOTTY); check the path"));
+                        "ioctl BLKGETSIZE64 " + node + ": no block device, or its driver does not know this call (ENOTTY); check the path"));
     }
 
     @Test

@@ -19,6 +19,14 @@ record SysfsTree(Path root) {
         return this;
     }
 
+    /** Makes a link below {@code sys}; its target need not be there. */
+    SysfsTree link(final String path, final String target) throws IOException {
+        final Path link = root.resolve("sys").resolve(path);
+        Files.createDirectories(link.getParent());
+        Files.createSymbolicLink(link, root.resolve("sys").resolve(target));
+        return this;
+    }
+
     /** Lists a device under {@code block} and {@code dev/block}, as links into {@code devices}. */
     SysfsTree blockDevice(final String name, final String number, final String folder) throws IOException {
         final Path target = Files.createDirectories(root.resolve("sys/devices").resolve(folder));

@@ -2,6 +2,9 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.SystemLimits;
+import io.stowage.server.health.Missing;
+import java.util.Locale;
 import io.stowage.tools.output.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -156,10 +159,25 @@ class UsageTest {
         assertThat(machine.get("hostName").asString()).isNotEmpty();
         assertThat(machine.get("fileSystems").isEmpty()).isFalse();
         assertThat(machine.get("networkCards").isEmpty()).isFalse();
+        assertThat(machine.propertyNames()).contains("disks", "disksBehind", "speeds", "advice");
         assertThat(machine.get("latencies")).hasSize(1);
         assertThat(machine.get("latencies").get(0).get("directory").stringValue())
                 .isEqualTo(directory.toString());
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldAdviseForTheSettingsOfAServer(@TempDir final Path directory) throws IOException {
+        Files.writeString(directory.resolve("stowage.conf"), "server.cpus = \"8000\"\n");
+
+        assertThat(Cli.run("probe", "--advise", "--dir", directory.toString()).text())
+                .contains("stowage.conf", "server.cpus is 8000, but the CPUs are")
+                .containsPattern("rmem_max +" + String.format(Locale.ROOT, "%,d", SystemLimits.read().receiveBufferBytes()));
+        assertThat(Cli.run("probe", "--advise", "--dir", directory.resolve("typo").toString()).err())
+                .contains("there is no data directory");
+        assertThat(Cli.run("probe", "--advise", "-d", directory.toString(), "-D", "server.cpus=x").err())
+                .contains("server.cpus");
+        assertThat(Cli.run("probe", "--timeout", "0").err()).contains("--timeout takes from 0.001 to 120 seconds");
     }
 
     /** Which command is built depends on its name, which stands in two places. */

@@ -44,7 +44,7 @@ public enum Errno {
     /** Too many open files of this process. */
     EMFILE(24, "too many open files", "raise the open files limit (ulimit -n)"),
     /** Not a typewriter: the file does not know this ioctl. */
-    ENOTTY(25, "not a block device", "check the path"),
+    ENOTTY(25, "no block device, or its driver does not know this call", "check the path"),
     /** File too large. */
     EFBIG(27, "file too large", "use a smaller file or raise the file size limit (ulimit -f)"),
     /** No space left on device. */

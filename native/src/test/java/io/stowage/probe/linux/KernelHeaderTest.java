@@ -29,16 +29,20 @@ final class KernelHeaderTest {
             #include <linux/fs.h>
             #include <linux/if.h>
             #include <linux/if_bonding.h>
+            #include <linux/io_uring.h>
             #include <linux/netlink.h>
+            #include <linux/nvme_ioctl.h>
             #include <linux/rtnetlink.h>
             #include <linux/sockios.h>
             #include <sched.h>
             #include <stddef.h>
+            #include <scsi/sg.h>
             #include <sys/ioctl.h>
             #include <sys/mman.h>
             #include <sys/socket.h>
             #include <sys/stat.h>
             #include <sys/statvfs.h>
+            #include <sys/syscall.h>
             #include <sys/utsname.h>
             """;
 
@@ -79,6 +83,9 @@ final class KernelHeaderTest {
         addConstants(expected);
         addNetworkStructs(expected);
         addNetworkConstants(expected);
+        addDriveCommands(expected);
+        addIoUring(expected);
+        expected.put("O_TMPFILE", (long) OpenFlags.temporary(platform));
         expected.put("O_DIRECT", (long) OpenFlags.direct(platform));
         for (final Errno errno : Errno.values()) {
             expected.put(errno.name(), (long) errno.code());
@@ -229,6 +236,68 @@ final class KernelHeaderTest {
         expected.put("SPEED_UNKNOWN", (long) EthtoolLayout.SPEED_UNKNOWN);
         expected.put("DUPLEX_HALF", (long) EthtoolLayout.DUPLEX_HALF);
         expected.put("DUPLEX_FULL", (long) EthtoolLayout.DUPLEX_FULL);
+    }
+
+    private static void addDriveCommands(final Map<String, Long> expected) {
+        final String nvme = "struct nvme_admin_cmd";
+        addStruct(expected, nvme, NvmeAdminLayout.SIZE_BYTES, 8);
+        addField(expected, nvme, "opcode", NvmeAdminLayout.OPCODE_OFFSET, 1);
+        addField(expected, nvme, "nsid", NvmeAdminLayout.NSID_OFFSET, 4);
+        addField(expected, nvme, "addr", NvmeAdminLayout.ADDR_OFFSET, 8);
+        addField(expected, nvme, "data_len", NvmeAdminLayout.DATA_LEN_OFFSET, 4);
+        addField(expected, nvme, "cdw10", NvmeAdminLayout.CDW10_OFFSET, 4);
+        expected.put("NVME_IOCTL_ADMIN_CMD", NvmeAdminLayout.NVME_IOCTL_ADMIN_CMD);
+        final String scsi = "struct sg_io_hdr";
+        addStruct(expected, scsi, SgIoLayout.SIZE_BYTES, 8);
+        addField(expected, scsi, "interface_id", SgIoLayout.INTERFACE_ID_OFFSET, 4);
+        addField(expected, scsi, "dxfer_direction", SgIoLayout.DXFER_DIRECTION_OFFSET, 4);
+        addField(expected, scsi, "cmd_len", SgIoLayout.CMD_LEN_OFFSET, 1);
+        addField(expected, scsi, "mx_sb_len", SgIoLayout.MX_SB_LEN_OFFSET, 1);
+        addField(expected, scsi, "dxfer_len", SgIoLayout.DXFER_LEN_OFFSET, 4);
+        addField(expected, scsi, "dxferp", SgIoLayout.DXFERP_OFFSET, 8);
+        addField(expected, scsi, "cmdp", SgIoLayout.CMDP_OFFSET, 8);
+        addField(expected, scsi, "sbp", SgIoLayout.SBP_OFFSET, 8);
+        addField(expected, scsi, "timeout", SgIoLayout.TIMEOUT_OFFSET, 4);
+        addField(expected, scsi, "status", SgIoLayout.STATUS_OFFSET, 1);
+        addField(expected, scsi, "sb_len_wr", SgIoLayout.SB_LEN_WR_OFFSET, 1);
+        addField(expected, scsi, "host_status", SgIoLayout.HOST_STATUS_OFFSET, 2);
+        expected.put("SG_IO", SgIoLayout.SG_IO);
+        expected.put("SG_DXFER_NONE", (long) SgIoLayout.SG_DXFER_NONE);
+        expected.put("SG_DXFER_FROM_DEV", (long) SgIoLayout.SG_DXFER_FROM_DEV);
+    }
+
+    private static void addIoUring(final Map<String, Long> expected) {
+        final String parameters = "struct io_uring_params";
+        addStruct(expected, parameters, IoUringLayout.PARAMS_BYTES, 8);
+        addField(expected, parameters, "sq_entries", IoUringLayout.SQ_ENTRIES_OFFSET, 4);
+        addField(expected, parameters, "cq_entries", IoUringLayout.CQ_ENTRIES_OFFSET, 4);
+        addField(expected, parameters, "features", IoUringLayout.FEATURES_OFFSET, 4);
+        addField(expected, parameters, "sq_off.tail", IoUringLayout.SQ_TAIL_OFFSET, 4);
+        addField(expected, parameters, "sq_off.array", IoUringLayout.SQ_ARRAY_OFFSET, 4);
+        addField(expected, parameters, "cq_off.head", IoUringLayout.CQ_HEAD_OFFSET, 4);
+        addField(expected, parameters, "cq_off.tail", IoUringLayout.CQ_TAIL_OFFSET, 4);
+        addField(expected, parameters, "cq_off.cqes", IoUringLayout.CQ_CQES_OFFSET, 4);
+        addStruct(expected, "struct io_uring_sqe", IoUringLayout.SQE_BYTES, 8);
+        addField(expected, "struct io_uring_sqe", "opcode", IoUringLayout.SQE_OPCODE_OFFSET, 1);
+        addField(expected, "struct io_uring_sqe", "fd", IoUringLayout.SQE_FD_OFFSET, 4);
+        addField(expected, "struct io_uring_sqe", "off", IoUringLayout.SQE_OFF_OFFSET, 8);
+        addField(expected, "struct io_uring_sqe", "addr", IoUringLayout.SQE_ADDR_OFFSET, 8);
+        addField(expected, "struct io_uring_sqe", "len", IoUringLayout.SQE_LEN_OFFSET, 4);
+        addField(expected, "struct io_uring_sqe", "user_data", IoUringLayout.SQE_USER_DATA_OFFSET, 8);
+        addStruct(expected, "struct io_uring_cqe", IoUringLayout.CQE_BYTES, 8);
+        addField(expected, "struct io_uring_cqe", "user_data", IoUringLayout.CQE_USER_DATA_OFFSET, 8);
+        addField(expected, "struct io_uring_cqe", "res", IoUringLayout.CQE_RES_OFFSET, 4);
+        expected.put("IORING_OP_NOP", (long) IoUringLayout.IORING_OP_NOP);
+        expected.put("IORING_OP_READ", (long) IoUringLayout.IORING_OP_READ);
+        expected.put("IORING_OP_WRITE", (long) IoUringLayout.IORING_OP_WRITE);
+        expected.put("IORING_FEAT_RW_CUR_POS", (long) IoUringLayout.IORING_FEAT_RW_CUR_POS);
+        expected.put("MAP_SHARED", (long) IoUringLayout.MAP_SHARED);
+        expected.put("IORING_ENTER_GETEVENTS", IoUringLayout.IORING_ENTER_GETEVENTS);
+        expected.put("IORING_OFF_SQ_RING", IoUringLayout.IORING_OFF_SQ_RING);
+        expected.put("IORING_OFF_SQES", IoUringLayout.IORING_OFF_SQES);
+        expected.put("SYS_io_uring_setup", IoUringLayout.SYS_IO_URING_SETUP);
+        expected.put("SYS_io_uring_enter", IoUringLayout.SYS_IO_URING_ENTER);
+        expected.put("PROT_READ | PROT_WRITE", (long) IoUringLayout.PROT_READ_WRITE);
     }
 
     private static void addCounter(final Map<String, Long> expected, final String name, final int offset) {

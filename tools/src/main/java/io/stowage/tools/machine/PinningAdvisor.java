@@ -56,7 +56,7 @@ final class PinningAdvisor {
         if (online.count() == 0) {
             return Advice.unknown(SHARED_CORES, machine.online().whyUnavailable().orElse("no CPU is listed"));
         }
-        final String cost = "each request waits while another thread has the core, for milliseconds at a time";
+        final String cost = "requests wait while another thread has the core, for milliseconds at a time";
         final CpuSet isolated = machine.isolated().orElse(CpuSet.of());
         final boolean isPinned = server.cpus().stream().anyMatch(online::contains);
         final CpuSet wanted = isPinned ? loop : CpuSet.of(bestCpu());
@@ -80,8 +80,10 @@ final class PinningAdvisor {
                     cost,
                     "give the machine " + CPUS_FOR_ISOLATION + " CPUs or more");
         }
-        // A loop that may run nearly anywhere cannot have all that for itself.
-        final boolean keepsCpus = isPinned && coresOf(wanted).count() <= online.count() / 2;
+        // A loop that may run nearly anywhere cannot have all that for itself, and one far from its card should move.
+        final boolean keepsCpus = isPinned
+                && coresOf(wanted).count() <= online.count() / 2
+                && numaNode().verdict() != Advice.Verdict.CHANGE;
         final CpuSet chosen = keepsCpus ? wanted : CpuSet.of(bestCpu());
         final CpuSet toIsolate = set(IntStream.concat(isolated.stream(), coresOf(chosen).stream()));
         final List<String> remedy = new ArrayList<>();

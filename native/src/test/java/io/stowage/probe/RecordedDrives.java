@@ -1,0 +1,82 @@
+package io.stowage.probe;
+
+import io.stowage.probe.linux.AtaCommand;
+import io.stowage.probe.linux.NvmeCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Answers as the drives in the guest of {@code .ci/disks} did: the files are its {@code *.commands}. */
+class RecordedDrives extends DriveCommands {
+    /** What was sent, as in {@code sda IDENTIFY}. */
+    final List<String> sent = new CopyOnWriteArrayList<>();
+
+    private final Map<String, byte[]> answers = new ConcurrentHashMap<>();
+
+    RecordedDrives(final String stage) throws IOException {
+        try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("/disks/" + stage + ".txt"))) {
+            new String(file.readAllBytes(), StandardCharsets.US_ASCII)
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .forEach(words -> answers.put(words[0], HexFormat.of().parseHex(words[1])));
+        }
+    }
+
+    /** Lets a disk answer something else. */
+    final RecordedDrives with(final String disk, final AtaCommand command, final String hex) {
+        answers.put(disk + '.' + nameOf(command), HexFormat.of().parseHex(hex));
+        return this;
+    }
+
+    /** Changes a byte of a page, and its checksum with it. */
+    final RecordedDrives with(final String disk, final AtaCommand command, final int offset, final int value) {
+        final String name = disk + '.' + nameOf(command);
+        final byte[] page = Arrays.copyOf(Objects.requireNonNull(answers.get(name)), 512);
+        page[511] = (byte) (page[511] + page[offset] - value);
+        page[offset] = (byte) value;
+        answers.put(name, page);
+        return this;
+    }
+
+    @Override
+    byte[] send(final NvmeCommand command, final Path device) throws IOException {
+        return Arrays.copyOf(answer(device, command, command == NvmeCommand.IDENTIFY ? "06-01" : "02-02"), 4096);
+    }
+
+    @Override
+    byte[] send(final AtaCommand command, final Path device) throws IOException {
+        final byte[] answer = answer(device, command, nameOf(command));
+        return command == AtaCommand.CHECK_POWER_MODE || command == AtaCommand.SMART_STATUS
+                ? answer
+                : Arrays.copyOf(answer, 512);
+    }
+
+    private byte[] answer(final Path device, final Enum<?> command, final String name) throws IOException {
+        sent.add(device.getFileName() + " " + command);
+        final byte[] answer = answers.get(device.getFileName() + "." + name);
+        if (answer == null) {
+            throw new IOException(device.getFileName() + " refuses " + command);
+        }
+        return answer;
+    }
+
+    private static String nameOf(final AtaCommand command) {
+        return switch (command) {
+            case CHECK_POWER_MODE -> "e5-00-000000";
+            case IDENTIFY -> "ec-00-000000";
+            case SMART_DATA -> "b0-d0-c24f00";
+            case SMART_THRESHOLDS -> "b0-d1-c24f01";
+            case SMART_STATUS -> "b0-da-c24f00";
+            case LOG_DIRECTORY -> "2f-00-000000";
+            case SOLID_STATE_STATISTICS -> "2f-00-000704";
+        };
+    }
+}
