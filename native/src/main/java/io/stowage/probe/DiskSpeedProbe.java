@@ -103,8 +103,8 @@ public final class DiskSpeedProbe {
         }
     }
 
-    private static DiskSpeedReport.Result run(final @Nullable IoUring ring, final DirectFile file, final WorkloadRun run)
-            throws IOException {
+    private static DiskSpeedReport.Result run(
+            final @Nullable IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
         if (ring == null) {
             IoEngines.byThreads(file, run);
         } else {
@@ -118,7 +118,8 @@ public final class DiskSpeedProbe {
 
     private void checkSpace(final Path directory) throws IOException {
         final FileSystemSpace space = FileSystemSpace.of(StatVfs.of(directory));
-        final long neededBytes = Math.max(space.totalBytes() / NEARLY_FULL_PART, DirectFile.FREE_SPACE_PART * fileBytes);
+        final long neededBytes =
+                Math.max(space.totalBytes() / NEARLY_FULL_PART, DirectFile.FREE_SPACE_PART * fileBytes);
         if (space.availableBytes() < neededBytes) {
             throw new IOException(directory + ": too full to be measured, with " + (space.availableBytes() >> 20)
                     + " MiB free; it takes " + Math.ceilDiv(neededBytes, 1 << 20) + " MiB");

@@ -23,6 +23,7 @@ final class IoEngines {
      *
      * @throws IOException if the ring itself fails; the run has the failures of requests
      */
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed only if that is safe.
     static void byRing(final IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
         final Arena arena = Arena.ofConfined();
         try {
@@ -72,14 +73,18 @@ final class IoEngines {
                     final FileIo io = new FileIo(file.open(), arena);
                     threads.add(CompletableFuture.runAsync(
                             () -> work(io, run, buffer),
-                            task -> Thread.ofPlatform().daemon().name("probe queue").start(task)));
+                            task -> Thread.ofPlatform()
+                                    .daemon()
+                                    .name("probe queue")
+                                    .start(task)));
                 }
             } catch (final OutOfMemoryError e) {
                 // What Thread.start throws when the system grants no further thread.
-                run.failed(new IOException("no threads for a queue of " + run.workload().queueDepth()
-                        + "; raise the limit of processes (ulimit -u)"));
+                run.failed(new IOException("no threads for a queue of "
+                        + run.workload().queueDepth() + "; raise the limit of processes (ulimit -u)"));
             }
-            CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new)).join();
+            CompletableFuture.allOf(threads.toArray(CompletableFuture<?>[]::new))
+                    .join();
         }
     }
 

@@ -180,8 +180,8 @@ final class BlockDeviceFixtureTest {
 
         // when / then
         assertThat(only(probe.list()).geometry())
-                .isEqualTo(Reading.unavailable(
-                        "ioctl BLKGETSIZE64 " + node + ": no block device, or its driver does not know this call (ENOTTY); check the path"));
+                .isEqualTo(Reading.unavailable("ioctl BLKGETSIZE64 " + node
+                        + ": no block device, or its driver does not know this call (ENOTTY); check the path"));
     }
 
     @Test

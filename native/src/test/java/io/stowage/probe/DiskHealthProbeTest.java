@@ -225,7 +225,9 @@ final class DiskHealthProbeTest {
     }
 
     private Reading<DiskHealthReport> read(final String name, final DriveCommands drives) {
-        return new DiskHealthProbe(sysfs().roots(), GENEROUS_NS, drives).of(name).report();
+        return new DiskHealthProbe(sysfs().roots(), GENEROUS_NS, drives)
+                .of(name)
+                .report();
     }
 
     private SysfsTree sysfs() {

@@ -100,7 +100,10 @@ final class DiskSpeedProbeTest {
                     .isInstanceOf(Reading.Measured.class);
 
             // when / then
-            assertThat(probe(DiskSpeedReport.PREAD, 0).measure(mount.mountPoint()).whyUnavailable().orElseThrow())
+            assertThat(probe(DiskSpeedReport.PREAD, 0)
+                            .measure(mount.mountPoint())
+                            .whyUnavailable()
+                            .orElseThrow())
                     .matches(".*: too full to be measured, with 1[56] MiB free; it takes 2\\d MiB");
         }
     }
@@ -113,7 +116,8 @@ final class DiskSpeedProbeTest {
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
             // given: the file system's tables are in memory, and the disk shrinks to nothing
             measured(probe(engine, 0), mount.mountPoint());
-            try (RandomAccessFile backing = new RandomAccessFile(directory.resolve("disk").toFile(), "rw")) {
+            try (RandomAccessFile backing =
+                    new RandomAccessFile(directory.resolve("disk").toFile(), "rw")) {
                 backing.setLength(0);
             }
             Command.outputOf("losetup", "--set-capacity", loop.node().toString());

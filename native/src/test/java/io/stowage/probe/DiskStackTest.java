@@ -86,7 +86,9 @@ final class DiskStackTest {
             // given
             final Path partition = Path.of(loop.node() + "p1");
             assumeTrue(
-                    Command.run("addpart", loop.node().toString(), "1", "2048", "16384").exitCode() == 0,
+                    Command.run("addpart", loop.node().toString(), "1", "2048", "16384")
+                                    .exitCode()
+                            == 0,
                     "this kernel gives loop devices no partitions");
             try {
                 assumeTrue(Files.exists(partition), "no nodes appear in this /dev");
@@ -97,10 +99,12 @@ final class DiskStackTest {
                     // when / then
                     assertThat(probe.disksBehind(partition)).isEqualTo(Reading.measured(List.of(disk)));
                     assertThat(probe.behind(mount.mountPoint()).orElse(List.of()))
-                            .containsExactly(new DiskHealth(
-                                    disk,
-                                    Reading.unavailable(disk
-                                            + " is neither an NVMe nor an ATA disk, so it has no SMART values to read")));
+                            .containsExactly(
+                                    new DiskHealth(
+                                            disk,
+                                            Reading.unavailable(
+                                                    disk
+                                                            + " is neither an NVMe nor an ATA disk, so it has no SMART values to read")));
                 }
             } finally {
                 Command.outputOf("delpart", loop.node().toString(), "1");

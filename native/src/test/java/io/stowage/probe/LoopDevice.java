@@ -11,14 +11,15 @@ import java.util.List;
 /** A real block device over a file, for one test. Skips the test where loop devices cannot be had. */
 record LoopDevice(Path node) implements AutoCloseable {
     /** Attaches a new sparse file to a free loop device. */
-    static LoopDevice attach(final Path file, final long sizeBytes, final int sectorBytes, final String... options) throws Exception {
+    static LoopDevice attach(final Path file, final long sizeBytes, final int sectorBytes, final String... options)
+            throws Exception {
         Command.assumeRoot();
         Command.assumeInstalled("losetup");
         try (RandomAccessFile backing = new RandomAccessFile(file.toFile(), "rw")) {
             backing.setLength(sizeBytes);
         }
-        final List<String> command = new ArrayList<>(
-                List.of("losetup", "--find", "--show", "--sector-size", Integer.toString(sectorBytes), file.toString()));
+        final List<String> command = new ArrayList<>(List.of(
+                "losetup", "--find", "--show", "--sector-size", Integer.toString(sectorBytes), file.toString()));
         command.addAll(List.of(options));
         final Command ended = Command.run(command.toArray(new String[0]));
         assumeTrue(ended.exitCode() == 0, "this machine does not let root attach loop devices: " + ended.output());

@@ -3,8 +3,6 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.SystemLimits;
-import io.stowage.server.health.Missing;
-import java.util.Locale;
 import io.stowage.tools.output.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +12,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,10 +171,17 @@ class UsageTest {
 
         assertThat(Cli.run("probe", "--advise", "--dir", directory.toString()).text())
                 .contains("stowage.conf", "server.cpus is 8000, but the CPUs are")
-                .containsPattern("rmem_max +" + String.format(Locale.ROOT, "%,d", SystemLimits.read().receiveBufferBytes()));
-        assertThat(Cli.run("probe", "--advise", "--dir", directory.resolve("typo").toString()).err())
+                .containsPattern("rmem_max +"
+                        + String.format(Locale.ROOT, "%,d", SystemLimits.read().receiveBufferBytes()));
+        assertThat(Cli.run(
+                                "probe",
+                                "--advise",
+                                "--dir",
+                                directory.resolve("typo").toString())
+                        .err())
                 .contains("there is no data directory");
-        assertThat(Cli.run("probe", "--advise", "-d", directory.toString(), "-D", "server.cpus=x").err())
+        assertThat(Cli.run("probe", "--advise", "-d", directory.toString(), "-D", "server.cpus=x")
+                        .err())
                 .contains("server.cpus");
         assertThat(Cli.run("probe", "--timeout", "0").err()).contains("--timeout takes from 0.001 to 120 seconds");
     }

@@ -67,6 +67,7 @@ public final class IoUring implements AutoCloseable {
      * @param depth how many requests may be under way
      * @throws IOException if the kernel has no io_uring, or forbids it
      */
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed with the ring.
     public static IoUring open(final int depth) throws IOException {
         final Arena arena = Arena.ofConfined();
         try {

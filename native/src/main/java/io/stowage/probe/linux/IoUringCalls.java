@@ -38,7 +38,8 @@ final class IoUringCalls {
 
     /** Makes a ring, and fills in its parameters. */
     OpenFile setUp(final int entryCount, final MemorySegment parameters) throws IOException {
-        final long ring = call("io_uring_setup", IoUringLayout.SYS_IO_URING_SETUP, entryCount, parameters.address(), 0, 0);
+        final long ring =
+                call("io_uring_setup", IoUringLayout.SYS_IO_URING_SETUP, entryCount, parameters.address(), 0, 0);
         return new OpenFile("io_uring", (int) ring);
     }
 

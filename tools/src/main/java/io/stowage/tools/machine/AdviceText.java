@@ -9,7 +9,6 @@ import java.util.Locale;
 
 /** Advice in words: first what should be changed. Commands are never broken, so that they can be copied. */
 final class AdviceText {
-    private static final String LEAD = " %-8s %-14s ";
     private static final int WIDTH_MIN = 60;
 
     private AdviceText() {}
@@ -25,7 +24,8 @@ final class AdviceText {
         for (final Advice each : advice.stream()
                 .sorted(Comparator.comparing(one -> one.verdict() != Advice.Verdict.CHANGE))
                 .toList()) {
-            lines.add(Text.wrap(lead(each.verdict().name().toLowerCase(Locale.ROOT), each.topic()), each.found(), width));
+            lines.add(
+                    Text.wrap(lead(each.verdict().name().toLowerCase(Locale.ROOT), each.topic()), each.found(), width));
             if (!each.cost().isEmpty()) {
                 lines.add(Text.wrap(lead("", "  costs"), each.cost(), width));
             }
@@ -35,6 +35,6 @@ final class AdviceText {
     }
 
     private static String lead(final String verdict, final String topic) {
-        return String.format(Locale.ROOT, LEAD, verdict, topic);
+        return String.format(Locale.ROOT, " %-8s %-14s ", verdict, topic);
     }
 }

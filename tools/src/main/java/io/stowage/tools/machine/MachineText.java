@@ -66,8 +66,9 @@ final class MachineText {
                         Column.word("MOUNTED ON", FileSystemReport::mountPoint),
                         Column.word("TYPE", FileSystemReport::type),
                         Column.word("DEVICE", FileSystemReport::device),
-                        Column.<FileSystemReport>word("NUMBER", row -> blank(row.deviceNumber())).minor(2),
- Column.word("DISKS", row -> disksBehind(report, row.mountPoint())),
+                        Column.<FileSystemReport>word("NUMBER", row -> blank(row.deviceNumber()))
+                                .minor(2),
+                        Column.word("DISKS", row -> disksBehind(report, row.mountPoint())),
                         Column.word("KIND", FileSystemReport::kind).minor(1),
                         Column.figure("SIZE", row -> bytes(row.space().map(FileSystemSpace::totalBytes))),
                         Column.figure("AVAILABLE", row -> bytes(row.space().map(FileSystemSpace::availableBytes))),
@@ -95,14 +96,20 @@ final class MachineText {
                 rows,
                 List.of(
                         Column.word("DEVICE", BlockDeviceReport::node),
-                        Column.<BlockDeviceReport>word("NUMBER", row -> row.deviceNumber().orElse(UNKNOWN)).minor(4),
+                        Column.<BlockDeviceReport>word(
+                                        "NUMBER", row -> row.deviceNumber().orElse(UNKNOWN))
+                                .minor(4),
                         Column.figure("SIZE", row -> bytes(row.sizeBytes())),
                         Column.word("MEDIA", row -> media(report, row)),
                         Column.figure("BLOCK", row -> block(row)),
                         Column.word("NUMA", row -> text(row.numaNode())),
-                        Column.<BlockDeviceReport>word("SCHEDULER", row -> text(row.scheduler())).minor(3),
-                        Column.<BlockDeviceReport>word("CACHE", row -> text(row.writeCache())).minor(2),
-                        Column.<BlockDeviceReport>word("MODEL", row -> row.model().orElse("-")).minor(1),
+                        Column.<BlockDeviceReport>word("SCHEDULER", row -> text(row.scheduler()))
+                                .minor(3),
+                        Column.<BlockDeviceReport>word("CACHE", row -> text(row.writeCache()))
+                                .minor(2),
+                        Column.<BlockDeviceReport>word(
+                                        "MODEL", row -> row.model().orElse("-"))
+                                .minor(1),
                         Column.word("", row -> row.readOnly().orElse(false) ? "read-only" : "")),
                 look);
         final Set<String> reasons = new LinkedHashSet<>();

@@ -7,16 +7,13 @@ import io.stowage.probe.NetworkCardReport;
 import io.stowage.probe.NetworkCards;
 import io.stowage.probe.Reading;
 import io.stowage.probe.TuningProbe;
-import io.stowage.probe.TuningProbe.IdleState;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Judges where a server's loop may run, which is on {@code server.cpus} or else anywhere: alone on its core, and near its card. */
 final class PinningAdvisor {
@@ -54,7 +51,8 @@ final class PinningAdvisor {
 
     Advice sharedCores() {
         if (online.count() == 0) {
-            return Advice.unknown(SHARED_CORES, machine.online().whyUnavailable().orElse("no CPU is listed"));
+            return Advice.unknown(
+                    SHARED_CORES, machine.online().whyUnavailable().orElse("no CPU is listed"));
         }
         final String cost = "requests wait while another thread has the core, for milliseconds at a time";
         final CpuSet isolated = machine.isolated().orElse(CpuSet.of());
@@ -111,11 +109,12 @@ final class PinningAdvisor {
             return Advice.unknown(NUMA, "no network card in use tells its node");
         }
         final String where = cards.stream()
-                .flatMap(card -> tuning
-                        .numaNodeOfCard(card.name())
-                        .map(node -> card.name() + " is on node " + node)
-                        .toOptional()
-                        .stream())
+                .flatMap(
+                        card -> tuning
+                                .numaNodeOfCard(card.name())
+                                .map(node -> card.name() + " is on node " + node)
+                                .toOptional()
+                                .stream())
                 .collect(Collectors.joining(", "));
         final CpuSet far = set(loop.stream().filter(cpu -> !near.contains(cpu)));
         return far.count() == 0

@@ -27,12 +27,13 @@ final class PowerAdvisor {
     }
 
     Advice governor() {
-        final CpuSet known = PinningAdvisor.set(loop.stream().filter(cpu -> tuning.governor(cpu) instanceof Reading.Measured));
+        final CpuSet known =
+                PinningAdvisor.set(loop.stream().filter(cpu -> tuning.governor(cpu) instanceof Reading.Measured));
         if (known.count() == 0) {
-            return Advice.unknown(GOVERNOR, "no cpufreq in sysfs: the firmware or the hypervisor sets the clock rate");
+            return Advice.unknown(GOVERNOR, "no cpufreq in sysfs; look in the firmware or the hypervisor");
         }
-        final CpuSet slow =
-                PinningAdvisor.set(known.stream().filter(cpu -> !tuning.governor(cpu).orElse("").equals("performance")));
+        final CpuSet slow = PinningAdvisor.set(
+                known.stream().filter(cpu -> !tuning.governor(cpu).orElse("").equals("performance")));
         if (slow.count() == 0) {
             return Advice.fine(GOVERNOR, "performance on CPU " + known);
         }
@@ -49,26 +50,25 @@ final class PowerAdvisor {
 
     Advice idleStates() {
         if (loop.stream().noneMatch(cpu -> tuning.idleStates(cpu) instanceof Reading.Measured)) {
-            return Advice.unknown(C_STATES, "no cpuidle in sysfs: the firmware or the hypervisor chooses them");
+            return Advice.unknown(C_STATES, "no cpuidle in sysfs; look in the firmware or the hypervisor");
         }
-        final Optional<IdleState> deepest = loop.stream()
-                .boxed()
-                .flatMap(this::deepStates)
-                .max(Comparator.comparingLong(IdleState::exitLatencyUs));
+        final Optional<IdleState> deepest =
+                loop.stream().boxed().flatMap(this::deepStates).max(Comparator.comparingLong(IdleState::exitLatencyUs));
         if (deepest.isEmpty()) {
             return Advice.fine(C_STATES, "CPU " + loop + " wakes within " + WAKE_LIMIT_US + " us");
         }
-        final CpuSet sleepy = PinningAdvisor.set(loop.stream().filter(cpu -> deepStates(cpu).findAny().isPresent()));
+        final CpuSet sleepy = PinningAdvisor.set(
+                loop.stream().filter(cpu -> deepStates(cpu).findAny().isPresent()));
         return Advice.change(
                 C_STATES,
                 "CPU " + sleepy + " may sleep as deep as " + deepest.get().name(),
-                "a request that finds the CPU asleep waits up to " + deepest.get().exitLatencyUs() + " us",
+                "a request that finds the CPU asleep waits up to "
+                        + deepest.get().exitLatencyUs() + " us",
                 // It disables the states of that latency and more.
                 "cpupower -c " + sleepy + " idle-set -D " + (WAKE_LIMIT_US + 1));
     }
 
     private Stream<IdleState> deepStates(final int cpu) {
-        return tuning.idleStates(cpu).orElse(List.of()).stream()
-                .filter(state -> state.exitLatencyUs() > WAKE_LIMIT_US);
+        return tuning.idleStates(cpu).orElse(List.of()).stream().filter(state -> state.exitLatencyUs() > WAKE_LIMIT_US);
     }
 }

@@ -39,8 +39,9 @@ import picocli.CommandLine.Spec;
 /** What the native probes see on this machine. Needs no server, and writes nothing but the files that it measures with. */
 @Command(
         name = "probe",
-        description = "Show what this machine is made of: processors, memory, file systems, disks and their health, network"
-                + " cards.")
+        description =
+                "Show what this machine is made of: processors, memory, file systems, disks and their health, network"
+                        + " cards.")
 public final class Probe implements Runnable {
     private static final double TIMEOUT_MIN_SECONDS = 0.001;
     private static final int TIMEOUT_MAX_SECONDS = 120;
@@ -64,8 +65,9 @@ public final class Probe implements Runnable {
     @Option(
             names = "--speed",
             paramLabel = "DIR",
-            description = "Measure latency and bandwidth of reads and writes in this directory, once (128 MiB file; keeps"
-                    + " the disk busy for 3 seconds); repeat it for more.")
+            description =
+                    "Measure latency and bandwidth of reads and writes in this directory, once (128 MiB file; keeps"
+                            + " the disk busy for 3 seconds); repeat it for more.")
     private List<Path> speedDirectories = List.of();
 
     @Option(
@@ -83,7 +85,8 @@ public final class Probe implements Runnable {
             description = "How long to wait for each disk, file system and card. Default: 1.")
     private double timeoutSeconds = 1;
 
-    // Kept for all pages of a watch: each knows whether its disk still owes an answer, and then starts no further thread.
+    // Kept for all pages of a watch: each knows whether its disk still owes an answer, and then starts no further
+    // thread.
     private final Map<Path, DirectReadLatency> latencyProbes = new HashMap<>();
 
     /** Made by picocli. */
@@ -120,7 +123,8 @@ public final class Probe implements Runnable {
 
     private Advisor advisor() {
         if (directory.isTold() && !Files.isDirectory(directory.path())) {
-            throw new ToolException("there is no data directory " + directory.path() + "; name the server's with --dir");
+            throw new ToolException(
+                    "there is no data directory " + directory.path() + "; name the server's with --dir");
         }
         final Settings settings =
                 Settings.load(configurationFile(), Stowage.of(spec).overrides());

@@ -71,7 +71,10 @@ final class AdvisorTest {
         write("proc/sys/vm/max_map_count", "84096");
         write(HUGE_PAGES + "enabled", "always [madvise] never");
 
-        assertThat(advise("5", "10.0.0.1")).hasSize(7).extracting(Advice::verdict).containsOnly(Verdict.FINE);
+        assertThat(advise("5", "10.0.0.1"))
+                .hasSize(7)
+                .extracting(Advice::verdict)
+                .containsOnly(Verdict.FINE);
     }
 
     @Test
@@ -182,7 +185,10 @@ final class AdvisorTest {
     }
 
     private static Advice on(final String topic, final List<Advice> advice) {
-        return advice.stream().filter(each -> each.topic().equals(topic)).findFirst().orElseThrow();
+        return advice.stream()
+                .filter(each -> each.topic().equals(topic))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static NetworkCardReport card(final int number) {

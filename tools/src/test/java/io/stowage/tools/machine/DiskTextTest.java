@@ -46,7 +46,16 @@ final class DiskTextTest {
                 "io_uring_setup: forbidden",
                 8L << 20,
                 List.of(new DiskSpeedReport.Result(
-                        Workload.RANDOM_READ_QUEUED, 4096, 32, 2048, 1, 25_600, 100L << 20, 80_000, 900_000, 2_000_000)));
+                        Workload.RANDOM_READ_QUEUED,
+                        4096,
+                        32,
+                        2048,
+                        1,
+                        25_600,
+                        100L << 20,
+                        80_000,
+                        900_000,
+                        2_000_000)));
 
         assertThat(DiskText.speed(new Probe.Speed(place, Reading.measured(report))) + "\n")
                 .isEqualTo("""
