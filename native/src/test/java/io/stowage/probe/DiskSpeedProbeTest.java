@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchService;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -139,13 +140,10 @@ final class DiskSpeedProbeTest {
             try {
                 assertThat(probe.measure(place).whyUnavailable().orElseThrow()).contains("no answer within 12 ms");
                 assertThat(probe.measure(place).whyUnavailable().orElseThrow()).contains("still no answer");
+                Waiting.until(count -> count == 1, DiskSpeedProbeTest::measuringThreadCount);
             } finally {
                 Command.outputOf("fsfreeze", "--unfreeze", place.toString());
-                Waiting.until(
-                        threads -> threads == 0,
-                        () -> Thread.getAllStackTraces().keySet().stream()
-                                .filter(thread -> thread.getName().equals("probe speed of " + place))
-                                .count());
+                Waiting.until(count -> count == 0, DiskSpeedProbeTest::measuringThreadCount);
             }
         }
     }
@@ -173,6 +171,13 @@ final class DiskSpeedProbeTest {
                 assertThat(bytes.get(ValueLayout.JAVA_BYTE, 0)).isEqualTo((byte) (10 + offset));
             }
         }
+    }
+
+    private static long measuringThreadCount() {
+        return Thread.getAllStackTraces().values().stream()
+                .filter(stack -> Arrays.stream(stack)
+                        .anyMatch(frame -> frame.getClassName().equals(DiskSpeedProbe.class.getName())))
+                .count();
     }
 
     private LoopDevice disk() throws Exception {
