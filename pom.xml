@@ -58,6 +58,7 @@
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.6</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <netty.version>4.2.21.Final</netty.version>
     <oshi.version>7.5.0</oshi.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -189,6 +190,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -34,7 +34,7 @@ final class DatagramDoors {
     private final List<Door> doors;
 
     DatagramDoors(final String channel) {
-        doors = DatagramChannelName.parse(channel).stream().map(Door::new).toList();
+        doors = DoorChannel.DATAGRAM.parse(channel).stream().map(Door::new).toList();
     }
 
     int count() {

@@ -44,6 +44,8 @@ final class Handshake {
     private long correlationId;
     private long sessionId;
     private int schemaVersion;
+    private int leaderMember = -1;
+    private String leaderDoor = "";
     private int maxCommandLength = Integer.MAX_VALUE;
     private @Nullable StowageException refusal;
 
@@ -70,6 +72,16 @@ final class Handshake {
     /** That the server speaks, once the session is open. */
     int schemaVersion() {
         return schemaVersion;
+    }
+
+    /** The member that leads, as the last verdict told; -1: a standalone server, or none is known. */
+    int leaderMember() {
+        return leaderMember;
+    }
+
+    /** Host and port to which a follower's door for TLS has sent the client on; empty: it knew none. */
+    String leaderDoor() {
+        return leaderDoor;
     }
 
     /** Of the challenge heard last. */
@@ -160,8 +172,10 @@ final class Handshake {
         final Reason reason = sessionEvent.reason();
         final long opened = sessionEvent.sessionId();
         final long longest = sessionEvent.maxCommandLength();
+        leaderMember = sessionEvent.leaderMember();
         if (result != ResultCode.OK) {
             final String detail = sessionEvent.detail();
+            leaderDoor = result == ResultCode.NOT_LEADER ? detail : "";
             final String text = detail.isEmpty() ? ResultText.of(result, reason, 0, 0) : detail;
             refusal = new StowageException("the server refused the session: " + text, result, reason);
             return Heard.REFUSED;

@@ -3,7 +3,7 @@ package io.stowage.client;
 import io.aeron.ChannelUri;
 import io.stowage.client.frame.CommandIdentity;
 
-/** What a channel means: a standalone server, its door for datagrams, or a cluster. */
+/** What a channel means: a standalone server, a door for datagrams or TLS, or a cluster. */
 public final class ServerChannel {
     private ServerChannel() {}
 
@@ -24,7 +24,17 @@ public final class ServerChannel {
      * @return true if it begins with {@code datagram:}.
      */
     public static boolean isDatagram(final String channel) {
-        return DatagramChannelName.isMeantBy(channel);
+        return DoorChannel.DATAGRAM.isMeantBy(channel);
+    }
+
+    /**
+     * Whether a channel names the door for TLS of a server, or those of the members of a cluster.
+     *
+     * @param channel of a {@link SessionContext}.
+     * @return true if it begins with {@code tls:}.
+     */
+    public static boolean isTls(final String channel) {
+        return DoorChannel.TLS.isMeantBy(channel);
     }
 
     /**
@@ -39,7 +49,11 @@ public final class ServerChannel {
             return;
         }
         if (isDatagram(channel)) {
-            DatagramChannelName.parse(channel);
+            DoorChannel.DATAGRAM.parse(channel);
+            return;
+        }
+        if (isTls(channel)) {
+            DoorChannel.TLS.parse(channel);
             return;
         }
         try {
@@ -56,6 +70,9 @@ public final class ServerChannel {
             final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
         if (isDatagram(context.channel())) {
             return new DatagramTransportConnect(context, identity, deadline);
+        }
+        if (isTls(context.channel())) {
+            return new TlsTransportConnect(context, identity, deadline);
         }
         return isCluster(context.channel())
                 ? new ClusterTransportConnect(context, ClusterMembers.parse(context.channel()), identity, deadline)

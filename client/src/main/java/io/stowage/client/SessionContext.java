@@ -55,6 +55,7 @@ public final class SessionContext implements AutoCloseable {
     private Supplier<byte[]> secret = () -> new byte[0];
     private boolean isSecretTold;
     private @Nullable SecretsInFile secretsFile;
+    private @Nullable TlsConnector tls;
     private long connectTimeoutNs = CONNECT_TIMEOUT_DEFAULT_NS;
     private long keepAliveIntervalNs = KEEP_ALIVE_INTERVAL_DEFAULT_NS;
     private long reconnectDelayNs = RECONNECT_DELAY_DEFAULT_NS;
@@ -330,6 +331,24 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
+     * Whom to trust and what to show on a {@code tls:} channel. Default: the authorities that this JVM trusts, and no certificate.
+     *
+     * @param connector may be shared: the chunks that have the same one use one connection.
+     * @return this for a fluent API.
+     */
+    public SessionContext tls(final TlsConnector connector) {
+        tls = connector;
+        return this;
+    }
+
+    TlsConnector tls() {
+        if (tls == null) {
+            tls = new TlsConnector(new TlsFiles(null, null, null));
+        }
+        return tls;
+    }
+
+    /**
      * Time for one try to open a session, and for a session with a cluster to find the next leader; there at least twice the members'
      * election timeout.
      *
@@ -519,7 +538,9 @@ public final class SessionContext implements AutoCloseable {
                 throw new StowageException("only chunks may use " + channel + "; others need an Aeron channel");
             }
             // Asked for now, so that the first poll need not pass without a request.
-            DatagramChannelName.parse(channel).forEach(Lookup::prefetch);
+            DoorChannel.DATAGRAM.parse(channel).forEach(Lookup::prefetch);
+        } else if (ServerChannel.isTls(channel)) {
+            DoorChannel.TLS.parse(channel).forEach(Lookup::prefetch);
         } else if (aeron == null) {
             makeAeron(deadline);
         }

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.frame.Refusal;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -261,7 +262,9 @@ final class SessionLink implements AutoCloseable {
         // A last try that had hardly any time says less than the one before it.
         final boolean isCutShort =
                 deadline != null && deadline.isNearAt(attemptBeganNs) && deadline.isOver(context.nanoClock());
-        final boolean isFinal = refused.result() == ResultCode.WRONG_CLUSTER
+        // Certificates are renewed while programs run: only a caller who waits gives up on one.
+        final boolean isFinal = (deadline != null && refused.reason() == Reason.CREDENTIALS_WRONG)
+                || refused.result() == ResultCode.WRONG_CLUSTER
                 || refused.result() == ResultCode.FENCED
                 || refused.result() == ResultCode.NOT_AUTHORISED;
         if (failure == null || isFinal || !isCutShort) {

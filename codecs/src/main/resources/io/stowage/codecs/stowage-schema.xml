@@ -392,6 +392,10 @@
     <field name="seal" id="3" type="Seal" description="Proof over all other bytes of the datagram"/>
   </sbe:message>
 
+  <sbe:message name="StreamHeader" id="8" sinceVersion="3" description="Precedes a frame over TLS, where one connection carries several sessions. A frame without it is of stream 0">
+    <field name="stream" id="1" type="uint32" description="Chosen by the client: each stream has one session at a time"/>
+  </sbe:message>
+
   <!-- Topology, pools and the life of chunks -->
 
   <sbe:message name="RegisterNode" id="20" description="Makes a node known; idempotent by its data IP">

@@ -3,11 +3,15 @@ package io.stowage.server;
 import io.stowage.engine.Engine;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.HostStatus;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.door.TlsDoor;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.snapshot.SnapshotSchedule;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,6 +33,7 @@ public final class Host {
     private final DoorWatch doors;
     private @Nullable AdminServer admin;
     private volatile @Nullable ServerSummary summary;
+    private volatile @Nullable TlsDoor tls;
     private volatile boolean isClosing;
 
     private Host(final HostContext<?> ctx) {
@@ -74,6 +79,28 @@ public final class Host {
         if (file != null) {
             keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets));
         }
+    }
+
+    /**
+     * Opens the door for TLS, if one is configured. Last of all that serves, so that it is the first to be closed.
+     *
+     * @param channel on which the SDK reaches this host through its own media driver.
+     */
+    public void openTls(
+            final UUID clusterId,
+            final String channel,
+            final DoorHost.Leadership leadership,
+            final DoorHost.@Nullable ChunkWay chunks) {
+        final TlsEndpoint endpoint = ctx.tlsEndpoint();
+        if (endpoint != null) {
+            final DoorHost behind = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
+            tls = keep(TlsDoor.open(endpoint.address(), behind));
+        }
+    }
+
+    /** The door for TLS; null: there is none. */
+    public @Nullable TlsDoor tls() {
+        return tls;
     }
 
     /** Makes snapshots from the journal as it grows, unless they are switched off. */

@@ -4,6 +4,9 @@ import io.stowage.engine.Limits;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.door.HttpsSide;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalLayout;
 import io.stowage.server.session.Secrets;
@@ -12,6 +15,7 @@ import io.stowage.server.snapshot.SnapshotSettings;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -33,6 +37,7 @@ public abstract class HostContext<C extends HostContext<C>> {
     private @Nullable ErrorHandler errorHandler;
     private Runnable terminationHook = () -> {};
     private @Nullable AdminSettings admin;
+    private @Nullable Function<DoorHost, HttpsSide> https;
 
     protected HostContext(final HostConfig config) {
         this.config = config;
@@ -205,6 +210,24 @@ public abstract class HostContext<C extends HostContext<C>> {
         return admin;
     }
 
+    /** What serves JSON at the door for TLS, should that be open. Default: nothing, so the door takes frames only. */
+    public C https(final Function<DoorHost, HttpsSide> value) {
+        requireNotConcluded();
+        https = value;
+        return self();
+    }
+
+    /** {@return what serves JSON at the door for TLS} */
+    public @Nullable Function<DoorHost, HttpsSide> https() {
+        return https;
+    }
+
+    /** {@return where the door for TLS listens; null: nowhere} */
+    public @Nullable TlsEndpoint tlsEndpoint() {
+        final String told = config.text(Key.TLS_ENDPOINT).strip();
+        return told.isEmpty() || told.equalsIgnoreCase("none") ? null : TlsEndpoint.parse(told);
+    }
+
     /** Ends the time of changes, and checks what servers and members have in common. */
     protected final void concludeHost() {
         config.conclude();
@@ -213,6 +236,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         limits();
         snapshots();
         machine();
+        tlsEndpoint();
         media.conclude(directory());
         journal.directory(directory());
     }

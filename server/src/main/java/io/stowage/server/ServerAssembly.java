@@ -11,6 +11,7 @@ import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.datagram.DatagramDoor;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
+import io.stowage.server.door.DoorHost;
 import io.stowage.server.ingress.QuietRequests;
 import io.stowage.server.ingress.RequestAdapter;
 import io.stowage.server.journal.Journal;
@@ -133,9 +134,10 @@ final class ServerAssembly implements AutoCloseable {
         this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);
         host.watchSecrets();
         this.invoker = ctx.useAgentInvoker() ? new AgentInvoker(errors, null, agent) : null;
-        this.datagramDoor = datagrams == null || udp == null
+        final DoorHost.ChunkWay chunks = datagrams == null
                 ? null
-                : openDoor(ctx, udp, high, low, datagrams, table, counters, errors);
+                : new DoorHost.ChunkWay(datagrams, new Door(table, counters, ctx.maxCommandBytes()));
+        this.datagramDoor = chunks == null || udp == null ? null : openDoor(ctx, udp, high, low, chunks, errors);
         if (datagramDoor != null) {
             host.keep(datagramDoor);
             status.overflowCount(datagramDoor::overflowCount);
@@ -148,6 +150,7 @@ final class ServerAssembly implements AutoCloseable {
             agent.end(failure);
         });
         run(errors);
+        host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks);
         status.endedBy(agent::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::obstacle);
@@ -290,9 +293,7 @@ final class ServerAssembly implements AutoCloseable {
             final UdpEndpoint udp,
             final long clusterHigh,
             final long clusterLow,
-            final DatagramLink link,
-            final SessionTable table,
-            final ServerCounters counters,
+            final DoorHost.ChunkWay chunks,
             final ErrorHandler errors) {
         final UdpEndpoint door = new UdpEndpoint(udp.host(), ctx.datagramPort());
         try {
@@ -302,8 +303,8 @@ final class ServerAssembly implements AutoCloseable {
                     clusterHigh,
                     clusterLow,
                     ctx.limits().chunks(),
-                    link,
-                    new Door(table, counters, ctx.maxCommandBytes()),
+                    chunks.link(),
+                    chunks.host(),
                     errors);
         } catch (final IOException e) {
             LOGGER.warn(

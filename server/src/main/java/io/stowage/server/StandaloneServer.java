@@ -3,6 +3,7 @@ package io.stowage.server;
 import io.stowage.engine.Limits;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsDoor;
 import java.util.UUID;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -73,6 +74,17 @@ public final class StandaloneServer implements AutoCloseable {
     /** Where metrics, health and readiness are served: as in {@code http://localhost:5707}; null: nowhere. */
     public @Nullable String adminUrl() {
         return host.adminUrl();
+    }
+
+    @Nullable
+    TlsDoor tls() {
+        return host.tls();
+    }
+
+    /** TCP port of the door for TLS; -1: it has none. */
+    public int tlsPort() {
+        final TlsDoor door = host.tls();
+        return door == null ? -1 : door.port();
     }
 
     /** How long the log is: position of the newest entry, bytes; a moment old. */

@@ -29,13 +29,14 @@ public final class DatagramChunks implements AutoCloseable {
 
     /** One more. */
     public ChunkClient add(final String channel, final byte[] secret) {
+        return add(new SessionContext().channel(channel).secret(secret));
+    }
+
+    /** One more, on any channel. */
+    public ChunkClient add(final SessionContext session) {
         final int number = clients.size();
         final ChunkClient client = ChunkClient.asyncConnect(new ChunkClient.Context()
-                .session(new SessionContext()
-                        .channel(channel)
-                        .secret(secret)
-                        .incarnation(1)
-                        .errorHandler(lost -> {}))
+                .session(session.incarnation(1).errorHandler(lost -> {}))
                 .registration(new ChunkRegistration(
                         "n" + number, "10.0.0." + (number + 1), "z1", "r1", "", 10_201, "", TEBIBYTE, 0))
                 .listener(new ChunkListener() {

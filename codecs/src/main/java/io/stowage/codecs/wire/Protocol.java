@@ -14,6 +14,9 @@ public final class Protocol {
     /** UDP port of a server unless configured otherwise. */
     public static final int DEFAULT_PORT = 5707;
 
+    /** TCP port of the door for TLS, where its endpoint names none. */
+    public static final int DEFAULT_TLS_PORT = 5709;
+
     /** Longest name, bytes of UTF-8. */
     public static final int MAX_NAME_LENGTH = 64;
 

@@ -4,6 +4,7 @@ import io.stowage.server.ServerException;
 import io.stowage.server.ServerSummary;
 import io.stowage.server.cluster.service.MemberFigures;
 import io.stowage.server.cluster.start.MemberAssembly;
+import io.stowage.server.door.TlsDoor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,6 +120,12 @@ public final class ClusterMember implements AutoCloseable {
     /** Where metrics, health and readiness are served: as in {@code http://localhost:5710}; null: nowhere. */
     public @Nullable String adminUrl() {
         return assembly.host().adminUrl();
+    }
+
+    /** TCP port of the door for TLS; -1: it has none. */
+    public int tlsPort() {
+        final TlsDoor door = assembly.host().tls();
+        return door == null ? -1 : door.port();
     }
 
     /** Where clients of this machine find the media driver. */

@@ -83,6 +83,27 @@ public enum Key {
             "Where metrics, health and readiness are served over HTTP: HOST or HOST:PORT. Without a port it is the number of the server's own, which TCP has"
                     + " free. 'none': nowhere."),
 
+    TLS_ENDPOINT(
+            "tls.endpoint",
+            text(""),
+            "Where clients are served over TLS, in frames and in JSON: HOST or HOST:PORT (TCP; default "
+                    + Protocol.DEFAULT_TLS_PORT + "). 0.0.0.0: on all addresses. Empty: nowhere."),
+    TLS_CERTIFICATE(
+            "tls.certificate",
+            text("tls.crt"),
+            "PEM file with this server's certificate, and those up to its authority; relative to the data directory. Like the next two"
+                    + " it is read again when it changes."),
+    TLS_KEY("tls.key", text("tls.key"), "PEM file with the private key of that certificate, without a passphrase."),
+    TLS_CLIENT_CA(
+            "tls.client-ca",
+            text(""),
+            "PEM file with the authorities whose certificates let clients in, in the role that their OU names. Empty: only secrets do."),
+    TLS_MAX_CONNECTIONS(
+            "tls.max-connections",
+            count(16_384),
+            Range.positive("tls.max-connections"),
+            "Connections over TLS that may be open."),
+
     SESSION_TIMEOUT(
             "session.timeout",
             millis(10_000),

@@ -1,6 +1,6 @@
 package io.stowage.server.datagram;
 
-/** What the door asks of the server behind it, from the socket's thread. */
+/** What the door asks of the server behind it, from the socket's thread; the door for TLS asks from its own. */
 public interface DatagramHost {
     /** Value of {@link #member()}: a server that stands alone. */
     int STANDALONE = -1;

@@ -6,8 +6,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Two rings between the thread of the socket and the server's loop. A frame that finds no room is dropped, as it might have been on the network: daemons say again what was
@@ -19,20 +22,21 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * </pre>
  */
 public final class DatagramLink {
-    static final int REPLY = 1;
+    public static final int REPLY = 1;
     static final int EVENT = 2;
     static final int SENDER_OFFSET = Long.BYTES;
     static final int REQUEST_OFFSET = 2 * Long.BYTES;
-    static final int ANSWER_OFFSET = Long.BYTES;
+    public static final int ANSWER_OFFSET = Long.BYTES;
 
     private static final int REQUEST = 1;
     private static final int CAPACITY = 4 << 20;
 
-    private final OneToOneRingBuffer requests;
+    private final ManyToOneRingBuffer requests;
     private final OneToOneRingBuffer answers;
 
     private final AtomicLong droppedCount = new AtomicLong();
     private volatile int sessionCount;
+    private volatile @Nullable DatagramLink branch;
 
     /** Empty rings. */
     public DatagramLink() {
@@ -41,22 +45,36 @@ public final class DatagramLink {
 
     /** Empty rings of so many bytes, a power of two. */
     DatagramLink(final int capacity) {
-        requests = ring(capacity);
-        answers = ring(capacity);
+        this(new ManyToOneRingBuffer(memory(capacity)));
     }
 
-    private static OneToOneRingBuffer ring(final int capacity) {
-        return new OneToOneRingBuffer(
-                new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
+    private DatagramLink(final ManyToOneRingBuffer requests) {
+        this.requests = requests;
+        this.answers = new OneToOneRingBuffer(memory(requests.capacity()));
     }
 
-    /** Sessions that are open behind the door. */
+    private static UnsafeBuffer memory(final int capacity) {
+        return new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH));
+    }
+
+    /**
+     * The link of a second door, that for TLS: its requests join those of this one, and it gets a copy of every answer, among which it finds
+     * those of its sessions. Once.
+     */
+    public DatagramLink branch() {
+        final DatagramLink second = new DatagramLink(requests);
+        branch = second;
+        return second;
+    }
+
+    /** Sessions that are open behind the doors. */
     public int sessionCount() {
-        return sessionCount;
+        final DatagramLink second = branch;
+        return sessionCount + (second == null ? 0 : second.sessionCount);
     }
 
     /** By the socket's thread. */
-    void sessionCount(final int value) {
+    public void sessionCount(final int value) {
         sessionCount = value;
     }
 
@@ -71,7 +89,7 @@ public final class DatagramLink {
     }
 
     /** By the socket's thread: a frame of an open session; false where there is no room. */
-    boolean request(
+    public boolean request(
             final long sessionId, final int sender, final DirectBuffer frame, final int offset, final int length) {
         final int index = claim(requests, REQUEST, REQUEST_OFFSET + length);
         if (index < 0) {
@@ -117,15 +135,19 @@ public final class DatagramLink {
         } else {
             countDropped();
         }
+        final DatagramLink second = branch;
+        if (second != null) {
+            second.answer(kind, to, frame, offset, length);
+        }
     }
 
     /** Negative where there is no room, now or ever: a ring throws at what is longer than an eighth of it. */
-    private static int claim(final OneToOneRingBuffer ring, final int kind, final int length) {
-        return length > ring.maxMsgLength() ? OneToOneRingBuffer.INSUFFICIENT_CAPACITY : ring.tryClaim(kind, length);
+    private static int claim(final RingBuffer ring, final int kind, final int length) {
+        return length > ring.maxMsgLength() ? RingBuffer.INSUFFICIENT_CAPACITY : ring.tryClaim(kind, length);
     }
 
     /** By the socket's thread. */
-    int pollAnswers(final MessageHandler handler, final int limit) {
+    public int pollAnswers(final MessageHandler handler, final int limit) {
         return answers.read(handler, limit);
     }
 }

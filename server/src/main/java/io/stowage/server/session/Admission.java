@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who gets a session, at every door. A door reads the frames, keeps its handshakes, and carries the verdict: a {@link Refusal}, or null for
  * "go on". The checks are version, cluster, role, proof and room. A new door takes them in this order, by {@link #onRequest} and
- * {@link #onProof}; two doors cannot:
+ * {@link #onProof}; three doors cannot:
  *
  * <pre>
  *  door                   first                            then
  *  standalone server      version, cluster, role, room     proof, room
  *  member of a cluster    proof, by the leader alone       version, cluster, role, by all members, from the log
  *  datagrams              version                          role, proof, cluster, room
+ *  TLS                    version, cluster, role           proof or certificate; room, by the host behind it
  * </pre>
  *
  * <p>Aeron Cluster wants the proof before it lets a frame into the log, and rejects without words. A member closes a session that finds no room
@@ -42,6 +43,8 @@ public final class Admission {
 
     private static final Refusal NOT_LEADING = new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "");
     private static final Refusal NO_CHUNK = new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "");
+    private static final Refusal NO_MEMBER =
+            new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "members do not speak over TLS");
     private static final Refusal NO_ROLE =
             new Refusal(ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use one of the schema");
     private static final Refusal CREDENTIALS_NEEDED = new Refusal(
@@ -158,6 +161,28 @@ public final class Admission {
         return openCount < maxSessions
                 ? null
                 : tooMany(maxSessions + " chunks that speak in datagrams; raise limits.chunks");
+    }
+
+    /**
+     * A connect request over TLS. Room is looked at behind the door, where the session is opened.
+     *
+     * @param isKnown whether it comes from this machine, or with a certificate for its role.
+     */
+    public @Nullable Refusal onTlsRequest(final ClientClaim claim, final boolean isKnown) {
+        final Refusal refusal = versionClusterAndRole(claim);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (claim.role() == Role.MEMBER) {
+            return NO_MEMBER;
+        }
+        return settings.secrets().isEmpty() && !isKnown ? CREDENTIALS_NEEDED : null;
+    }
+
+    /** The answer to a challenge over TLS. */
+    public @Nullable Refusal onTlsProof(
+            final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
+        return proof(claim, isLocal, nonce, answer);
     }
 
     /** Frozen with its three checks, for the sake of {@link #onLoggedRequest}. */

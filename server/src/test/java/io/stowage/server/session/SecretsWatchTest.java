@@ -22,7 +22,7 @@ class SecretsWatchTest {
     void shouldReadTheNextSecretsAlsoWhereTheLastOnesFailed() throws IOException, InterruptedException {
         final Path file = directory.resolve("secrets");
         replace(file);
-        try (SecretsWatch watch = SecretsWatch.start(file, true, secrets -> {
+        try (FileWatch watch = SecretsWatch.start(file, true, secrets -> {
             taken.add(secrets);
             throw new IllegalStateException("not these");
         })) {

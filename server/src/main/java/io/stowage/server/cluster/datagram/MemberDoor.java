@@ -9,6 +9,7 @@ import io.stowage.server.datagram.DatagramLink;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -30,7 +31,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
     private volatile boolean isServing;
     private volatile boolean isAskedFor;
     private volatile long newestStream;
-    private int sessionCount;
+    private final AtomicInteger sessionCount = new AtomicInteger();
     private @Nullable DatagramDoor door;
 
     private MemberDoor(final ClusterMemberContext ctx, final LongSupplier position) {
@@ -138,7 +139,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
 
     @Override
     public long newSessionId() {
-        return LogSession.ofDatagrams(newestStream, ++sessionCount);
+        return LogSession.ofDatagrams(newestStream, sessionCount.incrementAndGet());
     }
 
     @Override

@@ -53,6 +53,7 @@ import io.stowage.server.cluster.session.ArchiveAccess;
 import io.stowage.server.cluster.session.ClusterAuthenticator;
 import io.stowage.server.cluster.session.ClusterAuthorisation;
 import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.door.DoorHost;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.SyncLevel;
@@ -178,6 +179,12 @@ public final class MemberAssembly implements AutoCloseable {
             // The cluster's log has all that this journal has: the member goes on.
             host.scheduleSnapshots(figures::position, fault -> journalFault = fault);
         }
+        final MemberDoor door = shared.door();
+        host.openTls(
+                ctx.clusterId(),
+                "cluster:" + ctx.memberId() + '=' + me().ingress(),
+                new MemberLeadership(this),
+                door == null ? null : new DoorHost.ChunkWay(door.link(), door));
     }
 
     private String obstacle() {

@@ -4,17 +4,26 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** A channel that names a server's door for datagrams, {@code datagram:host:5708}, or those of all members of a cluster, with commas between them. */
-final class DatagramChannelName {
-    static final String EXAMPLE = "datagram:host:5708";
-    private static final String PREFIX = "datagram:";
+/** The channels that name a door of a server by host and port, or those of all members of a cluster, with commas between them. */
+enum DoorChannel {
+    DATAGRAM("datagram:", "host:5708", "datagrams"),
+    TLS("tls:", "host:5709", "TLS");
+
     private static final int MAX_PORT = 65_535;
 
-    private DatagramChannelName() {}
+    private final String prefix;
+    private final String example;
+    private final String what;
+
+    DoorChannel(final String prefix, final String example, final String what) {
+        this.prefix = prefix;
+        this.example = example;
+        this.what = what;
+    }
 
     /** Whether a channel is meant to be one, rightly or not. */
-    static boolean isMeantBy(final String channel) {
-        return channel.startsWith(PREFIX);
+    boolean isMeantBy(final String channel) {
+        return channel.startsWith(prefix);
     }
 
     /**
@@ -22,13 +31,13 @@ final class DatagramChannelName {
      *
      * @throws StowageException where it is none.
      */
-    static List<InetSocketAddress> parse(final String channel) {
-        return Arrays.stream(channel.substring(PREFIX.length()).split(",", -1))
+    List<InetSocketAddress> parse(final String channel) {
+        return Arrays.stream(channel.substring(prefix.length()).split(",", -1))
                 .map(endpoint -> address(channel, endpoint.strip()))
                 .toList();
     }
 
-    private static InetSocketAddress address(final String channel, final String endpoint) {
+    private InetSocketAddress address(final String channel, final String endpoint) {
         final int colon = endpoint.lastIndexOf(':');
         final String host = endpoint.substring(0, Math.max(0, colon));
         final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
@@ -44,8 +53,8 @@ final class DatagramChannelName {
         throw malformed(channel);
     }
 
-    private static StowageException malformed(final String channel) {
-        return new StowageException("'" + channel + "' does not say where the server takes datagrams; write " + EXAMPLE
-                + ", or all members of a cluster with commas between them");
+    private StowageException malformed(final String channel) {
+        return new StowageException("'" + channel + "' does not say where the server takes " + what + "; write "
+                + prefix + example + ", or all members of a cluster with commas between them");
     }
 }

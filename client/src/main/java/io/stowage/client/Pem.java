@@ -1,0 +1,116 @@
+package io.stowage.client;
+
+import io.stowage.codecs.wire.TextReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Certificates and keys in PEM files, as OpenSSL, certbot and cert-manager write them. */
+final class Pem {
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END ", Pattern.DOTALL);
+    private static final byte SEQUENCE = 0x30;
+    private static final byte OCTET_STRING = 0x04;
+    private static final byte[] VERSION_ZERO = {0x02, 0x01, 0x00};
+
+    private record Block(String label, String text) {
+        byte[] bytes() {
+            return Base64.getMimeDecoder().decode(text);
+        }
+    }
+
+    private Pem() {}
+
+    /** All certificates of a file, in its order; at least one. */
+    static List<X509Certificate> certificates(final Path file) {
+        final List<X509Certificate> found = new ArrayList<>();
+        try {
+            final CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            for (final Block block : blocks(file)) {
+                if (block.label().equals("CERTIFICATE")) {
+                    found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
+                }
+            }
+        } catch (final CertificateException | IllegalArgumentException damaged) {
+            throw new StowageException("a certificate in " + file + " is damaged; copy the file again");
+        }
+        if (found.isEmpty()) {
+            throw new StowageException(file + " holds no certificate; it needs one that begins with -----BEGIN"
+                    + " CERTIFICATE----- ('openssl x509 -inform DER -in FILE' turns a binary one into that)");
+        }
+        return found;
+    }
+
+    /** The first private key of a file, which is of the kind of this public one. */
+    static PrivateKey key(final Path file, final PublicKey certified) {
+        final Block block = blocks(file).stream()
+                .filter(each -> each.label().endsWith("PRIVATE KEY"))
+                .findFirst()
+                .orElseThrow(() -> new StowageException(
+                        file + " holds no private key; it needs one that begins with -----BEGIN PRIVATE KEY-----"));
+        if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
+            throw new StowageException(
+                    "the key in " + file + " has a passphrase; 'openssl pkey -in FILE -out NEW' writes it without");
+        }
+        try {
+            final byte[] key = block.label().equals("PRIVATE KEY") ? block.bytes() : pkcs8(block.bytes(), certified);
+            return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key));
+        } catch (final GeneralSecurityException | IllegalArgumentException other) {
+            throw new StowageException("the key in " + file + " is damaged, or is not the " + certified.getAlgorithm()
+                    + " key of the certificate");
+        }
+    }
+
+    /** The older forms (RSA PRIVATE KEY, EC PRIVATE KEY) lack only the name of their algorithm, with which a public key begins. */
+    private static byte[] pkcs8(final byte[] bare, final PublicKey certified) {
+        final byte[] info = certified.getEncoded();
+        final int start = 2 + (info[1] < 0 ? info[1] & 0x7F : 0);
+        final byte[] algorithm = Arrays.copyOfRange(info, start, start + 2 + info[start + 1]);
+        return der(SEQUENCE, VERSION_ZERO, algorithm, der(OCTET_STRING, bare));
+    }
+
+    private static byte[] der(final byte tag, final byte[]... parts) {
+        final int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        final int lengthBytes = length < 0x80 ? 0 : length < 0x100 ? 1 : 2;
+        final ByteBuffer value = ByteBuffer.allocate(2 + lengthBytes + length).put(tag);
+        switch (lengthBytes) {
+            case 0 -> value.put((byte) length);
+            case 1 -> value.put((byte) 0x81).put((byte) length);
+            default -> value.put((byte) 0x82).putShort((short) length);
+        }
+        Arrays.stream(parts).forEach(value::put);
+        return value.array();
+    }
+
+    private static List<Block> blocks(final Path file) {
+        try {
+            final List<Block> blocks = new ArrayList<>();
+            for (final Matcher block = BLOCK.matcher(TextReader.read(file)); block.find(); ) {
+                blocks.add(new Block(block.group(1), block.group(2)));
+            }
+            return blocks;
+        } catch (final NoSuchFileException missing) {
+            throw new StowageException("there is no file " + file + "; docs/tls.md says how to make certificates");
+        } catch (final AccessDeniedException forbidden) {
+            throw new StowageException(file + " may not be read by this user");
+        } catch (final IOException unreadable) {
+            throw new StowageException(file + " cannot be read as a PEM file: " + unreadable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.stowage.client;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The PEM files of one end of a TLS connection.
+ *
+ * @param ca          certificates of the authorities that may vouch for the other end; null: those that this JVM trusts.
+ * @param certificate of this end, followed by those between it and its authority; null: it shows none.
+ * @param key         private key of that certificate, without a passphrase; null: it is in the certificate's file.
+ */
+public record TlsFiles(
+        @Nullable Path ca,
+        @Nullable Path certificate,
+        @Nullable Path key) {
+    /** The only version of TLS that is spoken. */
+    public static final String VERSION = "TLSv1.3";
+
+    private static final char[] NO_PASSWORD = {};
+
+    /**
+     * Reads the files as they are now.
+     *
+     * @return what makes engines with them.
+     * @throws StowageException saying which file cannot be used, and why.
+     */
+    public SSLContext read() {
+        try {
+            final SSLContext context = SSLContext.getInstance(VERSION);
+            context.init(keyManagers(), ca == null ? null : trustManagers(ca), null);
+            return context;
+        } catch (final GeneralSecurityException | IOException unusable) {
+            throw new StowageException("the files of TLS cannot be used: " + unusable.getMessage());
+        }
+    }
+
+    /**
+     * Reads this end's certificates.
+     *
+     * @return its own first; none where it shows none.
+     * @throws StowageException if the file cannot be used.
+     */
+    public List<X509Certificate> chain() {
+        return certificate == null ? List.of() : Pem.certificates(certificate);
+    }
+
+    private KeyManager[] keyManagers() throws GeneralSecurityException, IOException {
+        if (certificate == null) {
+            return new KeyManager[0];
+        }
+        final List<X509Certificate> chain = chain();
+        final Path keyFile = Objects.requireNonNullElse(key, certificate);
+        final PrivateKey own = Pem.key(keyFile, chain.getFirst().getPublicKey());
+        if (!isPair(own, chain.getFirst().getPublicKey())) {
+            throw new StowageException(
+                    "the key in " + keyFile + " is not that of the first certificate in " + certificate);
+        }
+        // Of the JDK's stores this one spends no time on deriving a key from the password.
+        final KeyStore store = emptyStore();
+        store.setKeyEntry("own", own, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+        final KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+        factory.init(store, NO_PASSWORD);
+        return factory.getKeyManagers();
+    }
+
+    private static TrustManager[] trustManagers(final Path file) throws GeneralSecurityException, IOException {
+        final KeyStore store = emptyStore();
+        for (final X509Certificate authority : Pem.certificates(file)) {
+            store.setCertificateEntry("ca" + store.size(), authority);
+        }
+        final TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        final KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, NO_PASSWORD);
+        return store;
+    }
+
+    /** Else each handshake would fail, and only the other end would know why. */
+    private static boolean isPair(final PrivateKey own, final PublicKey certified) throws GeneralSecurityException {
+        final Signature signature = Signature.getInstance(
+                switch (own.getAlgorithm()) {
+                    case "RSA", "RSASSA-PSS" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> own.getAlgorithm();
+                });
+        signature.initSign(own);
+        signature.update((byte) 1);
+        final byte[] signed = signature.sign();
+        signature.initVerify(certified);
+        signature.update((byte) 1);
+        try {
+            return signature.verify(signed);
+        } catch (final SignatureException ofAnotherLength) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.stowage.client;
+
+import io.stowage.client.frame.CommandIdentity;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a session at a door for TLS. Of a cluster it asks first who served last, and the next member as soon as that one refuses or has
+ * taken half a second; a slow one keeps its chance. A leader that a follower names is asked at once, if the channel has it: a client goes
+ * nowhere that it was not told of.
+ */
+final class TlsTransportConnect implements TransportConnect {
+    private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Before a door is asked again: an election takes a second or more. */
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long DEAD_NS = TimeUnit.SECONDS.toNanos(4);
+
+    private final SessionContext context;
+    private final CommandIdentity identity;
+    private final List<Attempt> attempts = new ArrayList<>();
+    private Deadline deadline;
+    private ConnectState state = ConnectState.AWAIT_PUBLICATION;
+
+    /** What is tried with one door. */
+    private final class Attempt {
+        private final InetSocketAddress name;
+        private final String text;
+        private final Handshake handshake = new Handshake(context, identity);
+        private @Nullable Future<InetSocketAddress> address;
+        private TlsConnection.@Nullable Stream stream;
+        private Handshake.Heard heard = Handshake.Heard.NOTHING;
+        private int unsentLength;
+        private long heardAtOpen;
+        private long openedNs;
+        private long notBeforeNs;
+        private boolean isWorthRepeating = true;
+        private boolean isOfCertificates;
+        private @Nullable String failure;
+
+        Attempt(final InetSocketAddress name) {
+            final String host = name.getHostString();
+            this.name = name;
+            this.text = (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + name.getPort();
+        }
+
+        /** Whether its session is open. */
+        boolean poll(final long nowNs) {
+            if (stream == null && isWorthRepeating && nowNs - notBeforeNs >= 0) {
+                open(nowNs);
+            }
+            final TlsConnection.Stream open = stream;
+            if (open == null) {
+                return false;
+            }
+            heard = Handshake.Heard.NOTHING;
+            open.poll(this::onFrame, 1);
+            if (heard == Handshake.Heard.CHALLENGE) {
+                unsentLength = handshake.encodeChallengeResponse();
+                reach(ConnectState.AWAIT_SESSION_EVENT, nowNs);
+            } else if (heard == Handshake.Heard.REFUSED) {
+                onRefusal(Objects.requireNonNull(handshake.refusal()), nowNs);
+            } else if (heard == Handshake.Heard.NOTHING && open.loss() != null) {
+                isOfCertificates = open.isOfCertificates();
+                giveUp(String.valueOf(open.loss()), false, nowNs);
+            } else if (open.isSecure()) {
+                reach(ConnectState.AWAIT_CHALLENGE, nowNs);
+            }
+            if (stream != null && unsentLength > 0 && open.offer(handshake.buffer(), 0, unsentLength) > 0) {
+                unsentLength = 0;
+            }
+            return heard == Handshake.Heard.OPEN;
+        }
+
+        private boolean onFrame(final MutableDirectBuffer frame, final int offset, final int length, final int at) {
+            heard = handshake.onFrame(frame, offset, length);
+            return true;
+        }
+
+        private void open(final long nowNs) {
+            if (address == null) {
+                address = Lookup.address(name);
+            }
+            final InetSocketAddress found = Lookup.poll(address);
+            if (found == null) {
+                return;
+            }
+            address = null;
+            if (found.isUnresolved()) {
+                giveUp("there is no such host", false, nowNs);
+                return;
+            }
+            try {
+                stream = context.tls().open(name, found, identity.role() == Role.CHUNK);
+                heardAtOpen = stream.heardCount();
+                openedNs = nowNs;
+                unsentLength = handshake.encodeConnectRequest(0, "");
+            } catch (final IOException unreachable) {
+                giveUp(String.valueOf(unreachable.getMessage()), false, nowNs);
+            }
+        }
+
+        private void onRefusal(final StowageException refusal, final long nowNs) {
+            if (refusal.result() != ResultCode.NOT_LEADER) {
+                throw refusal;
+            }
+            final String leader = handshake.leaderDoor();
+            attempts.stream()
+                    .filter(other -> other.text.equalsIgnoreCase(leader) && other.failure == null)
+                    .forEach(other -> other.notBeforeNs = nowNs - 1);
+            giveUp(
+                    leader.isEmpty() ? "it knows of no leader" : "it follows " + leader + "; name all members",
+                    true,
+                    nowNs);
+        }
+
+        /** The next that has not had its turn need not wait for this one any more. */
+        private void giveUp(final String why, final boolean isFollower, final long nowNs) {
+            close();
+            failure = why;
+            notBeforeNs = nowNs + PAUSE_NS;
+            // With a follower about, any member that does not answer now may lead in a moment.
+            isWorthRepeating = isFollower;
+            final boolean isElecting =
+                    attempts.stream().anyMatch(other -> other.failure != null && other.isWorthRepeating);
+            attempts.forEach(other -> other.isWorthRepeating |= isElecting);
+            if (attempts.stream().noneMatch(other -> other.isDueAt(nowNs))) {
+                attempts.stream()
+                        .filter(other -> other.failure == null && other.stream == null)
+                        .findFirst()
+                        .ifPresent(other -> other.notBeforeNs = nowNs);
+            }
+        }
+
+        private boolean isDueAt(final long nowNs) {
+            return failure == null && stream == null && nowNs - notBeforeNs >= 0;
+        }
+
+        /** A connection that chunks share must not outlive its server because one of them is always waiting on it. */
+        void breakOffIfDead(final long nowNs) {
+            if (stream != null && stream.heardCount() == heardAtOpen && nowNs - openedNs >= DEAD_NS) {
+                stream.breakOff(stream.obstacle());
+            }
+        }
+
+        String outcome() {
+            final TlsConnection.Stream open = stream;
+            if (failure != null) {
+                return text + ": " + failure;
+            }
+            return text + ": "
+                    + (open != null
+                            ? open.obstacle()
+                            : address != null ? "its name was not found in time" : "not tried");
+        }
+
+        void close() {
+            CloseHelper.close(stream);
+            stream = null;
+        }
+    }
+
+    TlsTransportConnect(final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
+        this.context = context;
+        this.identity = identity;
+        this.deadline = deadline;
+        final InetSocketAddress last = context.tls().lastServing();
+        for (final InetSocketAddress name : DoorChannel.TLS.parse(context.channel())) {
+            attempts.add(name.equals(last) ? 0 : attempts.size(), new Attempt(name));
+        }
+        final long nowNs = context.nanoClock().nanoTime();
+        for (int i = 0; i < attempts.size(); i++) {
+            attempts.get(i).notBeforeNs = nowNs + i * HEAD_START_NS;
+        }
+    }
+
+    @Override
+    public ConnectState state() {
+        return state;
+    }
+
+    @Override
+    public @Nullable Transport poll() {
+        try {
+            return step(context.nanoClock().nanoTime());
+        } catch (final StowageException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    private @Nullable Transport step(final long nowNs) {
+        boolean hasHope = false;
+        for (final Attempt attempt : attempts) {
+            if (attempt.poll(nowNs)) {
+                final TlsConnection.Stream stream = Objects.requireNonNull(attempt.stream);
+                attempt.stream = null;
+                attempts.forEach(Attempt::close);
+                context.tls().lastServing(attempt.name);
+                state = ConnectState.DONE;
+                return new TlsTransport(context, identity, stream, attempt.text, attempt.handshake);
+            }
+            hasHope |= attempt.stream != null || attempt.isWorthRepeating;
+        }
+        if (hasHope && !deadline.isOverAt(nowNs)) {
+            return null;
+        }
+        final String outcomes = attempts.stream().map(Attempt::outcome).collect(Collectors.joining(". "));
+        attempts.forEach(attempt -> attempt.breakOffIfDead(nowNs));
+        final String text = "no session over TLS" + (hasHope ? " " + deadline.text() : "") + ". " + outcomes;
+        throw attempts.stream().allMatch(attempt -> attempt.isOfCertificates)
+                ? new StowageException(text, ResultCode.CONFLICT, Reason.CREDENTIALS_WRONG)
+                : new StowageException(text);
+    }
+
+    private void reach(final ConnectState step, final long nowNs) {
+        if (step.code() > state.code()) {
+            state = step;
+            deadline = deadline.ofStep(nowNs);
+        }
+    }
+
+    @Override
+    public void close() {
+        attempts.forEach(Attempt::close);
+        if (state != ConnectState.DONE) {
+            state = ConnectState.FAILED;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.stowage.server.cluster.start;
+
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.door.DoorHost;
+
+/** What a member's door for TLS is told of who leads. */
+record MemberLeadership(MemberAssembly member) implements DoorHost.Leadership {
+    @Override
+    public boolean isLeading() {
+        return member.isLeader();
+    }
+
+    @Override
+    public int leaderMember() {
+        return isLeading() ? member.context().memberId() : member.leaderMember();
+    }
+
+    /** Members do not tell each other of their doors: each is taken to lie as far from its member's first port as this one does. */
+    @Override
+    public String doorOf(final int other, final int ownPort) {
+        final ClusterMemberContext ctx = member.context();
+        if (other == ctx.memberId() || !ctx.members().ids().contains(other)) {
+            return "";
+        }
+        final MemberEndpoints.Member theirs = ctx.members().member(other);
+        return theirs.host()
+                + ':'
+                + (theirs.port()
+                        + ownPort
+                        - ctx.members().member(ctx.memberId()).port());
+    }
+}

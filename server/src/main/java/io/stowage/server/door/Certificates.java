@@ -1,0 +1,140 @@
+package io.stowage.server.door;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Framing;
+import io.stowage.server.HostContext;
+import io.stowage.server.ServerException;
+import io.stowage.server.config.Key;
+import io.stowage.server.session.FileWatch;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the door shows and whom it trusts, as its files have it now. New files count for new connections; open ones stay. Any thread. */
+final class Certificates implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Certificates.class);
+    private static final String[] PROTOCOLS = {Framing.PROTOCOL, "http/1.1"};
+
+    /** Tickets carry what resuming needs; the JDK would keep twenty thousand sessions beside them. */
+    private static final int CACHED_SESSIONS = 64;
+
+    private final TlsFiles files;
+    private final FileWatch watch;
+    private volatile SSLContext context;
+    private volatile Instant expiry = Instant.EPOCH;
+
+    /** @throws ServerException if the files cannot be used. */
+    Certificates(final HostContext<?> ctx) {
+        final String authorities = ctx.config().text(Key.TLS_CLIENT_CA).strip();
+        files = new TlsFiles(
+                authorities.isEmpty() ? null : file(ctx, Key.TLS_CLIENT_CA),
+                file(ctx, Key.TLS_CERTIFICATE),
+                file(ctx, Key.TLS_KEY));
+        final List<Path> watched = Stream.of(files.ca(), files.certificate(), files.key())
+                .filter(Objects::nonNull)
+                .toList();
+        watch = new FileWatch("stowage-tls-files", watched, true, this::readAgain);
+        try {
+            context = read();
+        } catch (final StowageException unusable) {
+            throw new ServerException("tls.endpoint is set, but " + unusable.getMessage(), unusable);
+        }
+        watch.start();
+    }
+
+    private static Path file(final HostContext<?> ctx, final Key key) {
+        return ctx.directory().resolve(ctx.config().text(key).strip());
+    }
+
+    /** When the first of the door's own certificates ends. */
+    Instant expiry() {
+        return expiry;
+    }
+
+    SSLEngine newEngine() {
+        final SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        final SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(new String[] {TlsFiles.VERSION});
+        parameters.setApplicationProtocols(PROTOCOLS);
+        // Without authorities of its own the door would believe all that the JVM does.
+        parameters.setWantClientAuth(files.ca() != null);
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    /** The roles that the organisational units of a client's certificate name. */
+    static Set<Role> rolesOf(final SSLSession session) {
+        final Set<Role> roles = EnumSet.noneOf(Role.class);
+        try {
+            for (final Rdn part : new LdapName(session.getPeerPrincipal().getName()).getRdns()) {
+                final Attribute units = part.toAttributes().get("OU");
+                for (int i = 0; units != null && i < units.size(); i++) {
+                    roles.addAll(roleOf(String.valueOf(units.get(i))));
+                }
+            }
+        } catch (final SSLPeerUnverifiedException | NamingException none) {
+            return Set.of();
+        }
+        return roles;
+    }
+
+    /** As the files of secrets are named. */
+    private static Set<Role> roleOf(final String unit) {
+        return switch (unit.strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-")) {
+            case "operator" -> Set.of(Role.OPERATOR);
+            case "extent-manager" -> Set.of(Role.EXTENT_MANAGER);
+            case "service-manager" -> Set.of(Role.SERVICE_MANAGER);
+            case "agent", "chunk" -> Set.of(Role.CHUNK);
+            default -> Set.of();
+        };
+    }
+
+    private SSLContext read() {
+        final SSLContext read = files.read();
+        read.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
+        expiry = files.chain().stream()
+                .map(Certificates::endOf)
+                .min(Instant::compareTo)
+                .orElseThrow();
+        return read;
+    }
+
+    @SuppressWarnings("JavaUtilDate") // A certificate tells no other.
+    private static Instant endOf(final X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    private void readAgain() {
+        try {
+            context = read();
+            LOGGER.info("the files of TLS have changed, and count from now on: the certificate ends at {}", expiry);
+        } catch (final StowageException unusable) {
+            LOGGER.warn("{}; the certificates of before stay in force", unusable.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}

@@ -1,0 +1,460 @@
+package io.stowage.server;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.ExtentManagerClient;
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
+import io.stowage.client.StowageException;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SessionEventDecoder;
+import io.stowage.codecs.Tier;
+import io.stowage.faults.Authority;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsDoor;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The door for TLS of one server, with the SDK and with clients that misbehave. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TlsDoorTest {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final int MAX_COMMAND_BYTES = 64 << 10;
+
+    private final Secrets secrets = Secrets.generate(new SecureRandom());
+    private Path scratch;
+    private Authority authority;
+    private Authority other;
+    private Authority.Issued own;
+    private TlsFiles trusting;
+    private SSLContext tls;
+    private StandaloneServer server;
+
+    @BeforeAll
+    void launch(@TempDir final Path directory) {
+        scratch = directory;
+        authority = new Authority(directory.resolve("ours"));
+        other = new Authority(directory.resolve("theirs"));
+        own = authority.server();
+        trusting = new TlsFiles(authority.ca(), null, null);
+        tls = trusting.read();
+        server = StandaloneServer.launch(context("data", own));
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.close(server);
+    }
+
+    @Test
+    void shouldServeAnExtentManagerAndChunksThatShareOneConnection() {
+        try (StandaloneServer alone = StandaloneServer.launch(context("sdk", own));
+                DatagramChunks chunks = new DatagramChunks()) {
+            // given
+            final TlsConnector node = new TlsConnector(trusting);
+            for (int i = 0; i < 24; i++) {
+                chunks.add(session(alone, Role.CHUNK).tls(node));
+            }
+            chunks.awaitAcks();
+            assertThat(chunks.ids()).doesNotHaveDuplicates().doesNotContain(0);
+            chunks.await(() -> door(alone).connectionCount() == 1);
+
+            // when: an answer of many records
+            final int extents = 2_000;
+            final int[] granted = {0};
+            try (ExtentManagerClient em = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                            .session(session(alone, Role.EXTENT_MANAGER).senderId(1))
+                            .listener((correlationId, version, reply) -> {
+                                reply.items().forEach(item -> granted[0] += (int) item.extents());
+                                return ReserveAction.ACCEPT;
+                            }));
+                    BlockingOperator operator = operator(session(alone, Role.OPERATOR))) {
+                chunks.await(() ->
+                        em.poll() >= 0 && em.isReady() && operator.status().healthy() == 24);
+                final int thick = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+                assertThat(em.reserveForAllocation(thick, Purpose.NEW, 3, extents, 1 << 20))
+                        .isPositive();
+                chunks.await(() -> em.poll() >= 0 && granted[0] > 0);
+                em.reportSpace();
+
+                // then
+                chunks.await(() -> em.poll() >= 0
+                        && operator.space().stream().mapToLong(SpaceRow::thick).sum() == 3L * extents << 20);
+                assertThat(granted[0]).isEqualTo(extents);
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseAWrongSecretAndSayWhoIsLockedOut() {
+        assertThatThrownBy(() -> operator(session(server, Role.OPERATOR).secret(secret(Role.CHUNK))))
+                .isInstanceOfSatisfying(
+                        StowageException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.CREDENTIALS_WRONG));
+        assertThat(server.context().sessions().refusals().lockouts())
+                .anySatisfy(lockout -> assertThat(lockout.address()).isEqualTo("127.0.0.1"));
+    }
+
+    @Test
+    void shouldGiveACertificateItsRolesAndNoOther() throws IOException {
+        final SSLContext certified =
+                showing(authority.client("Extent_Manager", "agent", "member")).read();
+        for (final Role role : List.of(Role.EXTENT_MANAGER, Role.CHUNK, Role.OPERATOR, Role.SERVICE_MANAGER)) {
+            try (RawTlsClient client = new RawTlsClient(certified, server.tlsPort())) {
+                assertThat(client.open(server.clusterId(), role, 7, new byte[32])
+                                .result())
+                        .as("%s", role)
+                        .isEqualTo(
+                                role == Role.EXTENT_MANAGER || role == Role.CHUNK
+                                        ? ResultCode.OK
+                                        : ResultCode.NOT_AUTHORISED);
+            }
+        }
+        try (RawTlsClient client = new RawTlsClient(certified, server.tlsPort())) {
+            assertThat(client.open(server.clusterId(), Role.MEMBER, 1, secret(Role.MEMBER))
+                            .detail())
+                    .isEqualTo("members do not speak over TLS");
+        }
+    }
+
+    @Test
+    void shouldHoldASessionToItsRoleAndItsName() throws IOException {
+        for (final Role role : List.of(Role.EXTENT_MANAGER, Role.CHUNK)) {
+            try (RawTlsClient client = open(role, 5)) {
+                client.send(client.frames.removeNode(1));
+                assertThat(resultOf(client.next())).isEqualTo(ResultCode.NOT_AUTHORISED);
+                client.send(
+                        client.frames.as(server.clusterId(), Role.OPERATOR, 0).removeNode(1));
+                assertThat(resultOf(client.next())).isEqualTo(ResultCode.NOT_AUTHORISED);
+                client.frames.as(server.clusterId(), role, 6);
+                client.send(role == Role.CHUNK ? client.frames.keepAlive(6) : client.frames.connectEm());
+                assertThat(resultOf(client.next())).isEqualTo(ResultCode.NOT_AUTHORISED);
+            }
+        }
+    }
+
+    @Test
+    void shouldSayWhatIsWrongWithACertificate() {
+        assertRefused(server, new TlsFiles(other.ca(), null, null), "not of an authority that this client trusts");
+        assertRefused(
+                server,
+                showing(authority.issue("old", "/OU=operator", "DNS:client", -1)),
+                "does not accept this client's certificate");
+        // The JDK shows no certificate that the server has not asked for: its owner is left to its secret.
+        assertThatThrownBy(() -> operator(new SessionContext()
+                        .channel(channel(server))
+                        .connectTimeoutNs(TIMEOUT_NS)
+                        .tls(new TlsConnector(showing(other.client("operator"))))))
+                .hasMessageContaining("the proof does not match");
+    }
+
+    @Test
+    void shouldNotBelieveACertificateOfAnotherAuthorityWithOurName() {
+        final Authority namesake = new Authority(scratch.resolve("forged/ours"));
+        assertRefused(server, showing(namesake.client("operator")), "does not accept this client's certificate");
+    }
+
+    @Test
+    void shouldTakeNewCertificatesWithoutARestart() throws IOException {
+        final Authority.Issued files = authority.issue("changing", "/CN=a", "DNS:elsewhere", 30);
+        try (StandaloneServer changing = StandaloneServer.launch(context("changing", files));
+                RawTlsClient before = new RawTlsClient(tls, changing.tlsPort())) {
+            before.open(changing.clusterId(), Role.OPERATOR, 0, secret(Role.OPERATOR));
+            assertRefused(changing, trusting, "not made out to this name");
+            final Instant end = door(changing).expiry();
+
+            // when
+            final Authority.Issued next = authority.issue("next", "/CN=b", "DNS:localhost", 20);
+            Files.copy(next.key(), files.key(), REPLACE_EXISTING);
+            Files.copy(next.certificate(), files.certificate(), REPLACE_EXISTING);
+            await(() -> door(changing).expiry().isBefore(end));
+
+            // then
+            operator(session(changing, Role.OPERATOR)).close();
+            before.send(before.frames.statusQuery());
+            assertThat(resultOf(before.next())).isEqualTo(ResultCode.OK);
+        }
+    }
+
+    @Test
+    void shouldNotStartWithAKeyOfAnotherCertificate() {
+        final Authority.Issued mixed = new Authority.Issued(
+                own.certificate(), authority.client("operator").key());
+        assertThatThrownBy(() -> StandaloneServer.launch(context("mixed", mixed)))
+                .isInstanceOf(ServerException.class)
+                .hasMessageContaining("is not that of the first certificate");
+    }
+
+    @Test
+    void shouldSpeakNoOlderTls() throws IOException {
+        try (SSLSocket old = (SSLSocket) tls.getSocketFactory().createSocket("localhost", server.tlsPort())) {
+            old.setEnabledProtocols(new String[] {"TLSv1.2"});
+            assertThatThrownBy(old::startHandshake).hasMessageContaining("protocol_version");
+        }
+    }
+
+    @Test
+    void shouldWaitForTheRestOfAFrameAndTakeNothingOfOneThatIsCut() throws IOException {
+        try (RawTlsClient client = open(Role.OPERATOR, 0)) {
+            for (final byte next : RawTlsClient.framed(client.frames.registerNode("10.9.0.1", "whole"))) {
+                client.send(new byte[] {next});
+            }
+            assertThat(resultOf(client.next())).isEqualTo(ResultCode.OK);
+            final byte[] cut = RawTlsClient.framed(client.frames.registerNode("10.9.0.2", "cut"));
+            client.send(Arrays.copyOf(cut, cut.length - 1));
+        }
+        await(() -> door(server).connectionCount() == 0);
+        try (BlockingOperator operator = operator(session(server, Role.OPERATOR))) {
+            assertThat(operator.nodes())
+                    .extracting(NodeRow::name)
+                    .contains("whole")
+                    .doesNotContain("cut");
+        }
+    }
+
+    @Test
+    void shouldRefuseAFrameBeyondTheLimitByItsHeaderAlone() throws IOException {
+        try (RawTlsClient client = open(Role.OPERATOR, 0)) {
+            client.send(RawTlsClient.header(-100));
+            assertThat(client.nextEvent().detail()).contains("is too long: a frame may have " + MAX_COMMAND_BYTES);
+            assertThat(client.awaitEnd()).isZero();
+        }
+        try (RawTlsClient stranger = new RawTlsClient(tls, server.tlsPort())) {
+            stranger.send(RawTlsClient.header(2_000));
+            assertThat(stranger.nextEvent().detail()).endsWith("1024 before a session is open");
+            assertThat(stranger.awaitEnd()).isZero();
+        }
+    }
+
+    @Test
+    void shouldTellWhoSendsNoFramesOrAsksWithoutASession() throws IOException {
+        try (RawTlsClient client = new RawTlsClient(tls, server.tlsPort())) {
+            client.send("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(client.nextEvent().detail()).contains("Simple Open Framing Header");
+            assertThat(client.awaitEnd()).isZero();
+        }
+        try (RawTlsClient client = new RawTlsClient(tls, server.tlsPort())) {
+            client.send(client.frames.as(server.clusterId(), Role.OPERATOR, 0).statusQuery());
+            assertThat(RawTlsClient.templateOf(client.next())).isEqualTo(SessionEventDecoder.TEMPLATE_ID);
+            assertThat(client.awaitEnd()).isZero();
+        }
+    }
+
+    @Test
+    void shouldEndAClientThatDoesNotReadAndServeTheOthers() throws IOException {
+        for (final boolean isForTheHost : List.of(true, false)) {
+            try (RawTlsClient deaf = open(Role.OPERATOR, 0)) {
+                final byte[] one =
+                        RawTlsClient.framed(isForTheHost ? deaf.frames.statusQuery() : deaf.frames.sessionKeepAlive(1));
+                final ByteBuffer many = ByteBuffer.allocate(one.length * 256);
+                while (many.hasRemaining()) {
+                    many.put(one);
+                }
+                assertThatThrownBy(() -> {
+                            // Far more than all buffers on the way hold.
+                            for (long sent = 0; sent < 1L << 30; sent += many.capacity()) {
+                                deaf.send(many.array());
+                            }
+                        })
+                        .isInstanceOf(IOException.class);
+            }
+            operator(session(server, Role.OPERATOR)).close();
+        }
+    }
+
+    @Test
+    void shouldAnswerAllOfALongPipelineInOrder() {
+        try (StowageClient client = StowageClient.connect(session(server, Role.OPERATOR))) {
+            final FrameBuilder frames = new FrameBuilder().as(server.clusterId(), Role.OPERATOR, 0);
+            final long[] answered = {0};
+            UnsafeBuffer next = frames.statusQuery();
+            while (answered[0] < 5_000) {
+                while (frames.lastCorrelationId() - answered[0] < 1_000 && client.offer(next, 0, next.capacity()) > 0) {
+                    next = frames.statusQuery();
+                }
+                client.poll((buffer, offset, length) -> {
+                    assertThat(new ReplyHeaderDecoder()
+                                    .wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
+                                    .correlationId())
+                            .isEqualTo(++answered[0]);
+                    return true;
+                });
+                assertThat(client.lossText()).isEmpty();
+                Thread.yield();
+            }
+        }
+    }
+
+    @Test
+    void shouldLetIdleConnectionsGiveWay() throws IOException {
+        final List<Socket> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i < 10_000; i++) {
+                final Socket socket = new Socket();
+                idle.add(socket);
+                socket.bind(new InetSocketAddress("127.0.1." + (1 + i % 20), 0));
+                socket.connect(new InetSocketAddress("127.0.0.1", server.tlsPort()));
+            }
+            await(() -> door(server).refusedCount() > 0 && door(server).connectionCount() > 1_000);
+            assertThat(door(server).connectionCount()).isLessThanOrEqualTo(1_024 + 8);
+            operator(session(server, Role.OPERATOR)).close();
+        } finally {
+            CloseHelper.closeAll(idle);
+        }
+    }
+
+    @Test
+    void shouldEndSilenceAndTellClientsThatItStops() throws IOException {
+        final StandaloneServer.Context ctx = context("impatient", own);
+        ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(4)).handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(2));
+        final StandaloneServer impatient = StandaloneServer.launch(ctx);
+        try (impatient;
+                Socket mute = new Socket("localhost", impatient.tlsPort());
+                StowageClient polled = StowageClient.connect(session(impatient, Role.OPERATOR));
+                StowageClient asleep = StowageClient.connect(session(impatient, Role.OPERATOR))) {
+            await(() -> polled.poll((frame, offset, length) -> true) >= 0
+                    && door(impatient).connectionCount() == 3);
+            await(() -> polled.poll((frame, offset, length) -> true) >= 0
+                    && door(impatient).connectionCount() == 1);
+            assertThat(mute.getInputStream().readAllBytes()).hasSizeLessThan(100);
+            assertThat(lossOf(asleep)).contains("nothing was heard for the session timeout");
+            assertThat(polled.lossText()).isEmpty();
+
+            impatient.close();
+            assertThat(lossOf(polled)).contains("the server is stopping");
+        }
+    }
+
+    @Test
+    void shouldHaveNoThreadUnlessItIsOpen() {
+        final long before = doorThreads();
+        try (StandaloneServer plain = TestServers.launch(scratch.resolve("plain"))) {
+            assertThat(plain.tlsPort()).isEqualTo(-1);
+            assertThat(doorThreads()).isPositive().isLessThanOrEqualTo(before);
+        }
+    }
+
+    private static long doorThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("stowage-tls"))
+                .count();
+    }
+
+    private static String lossOf(final StowageClient client) {
+        await(() -> client.poll((frame, offset, length) -> true) >= 0 && client.state() != StowageClient.State.OPEN);
+        return client.lossText();
+    }
+
+    private StandaloneServer.Context context(final String name, final Authority.Issued files) {
+        final StandaloneServer.Context ctx =
+                TestServers.context(scratch.resolve(name)).secrets(secrets).maxCommandBytes(MAX_COMMAND_BYTES);
+        ctx.config()
+                .set(Key.TLS_ENDPOINT, "localhost:0")
+                .set(Key.TLS_CERTIFICATE, files.certificate().toString())
+                .set(Key.TLS_KEY, files.key().toString())
+                .set(Key.TLS_CLIENT_CA, authority.ca().toString());
+        ctx.sessions().responseTermBufferLength(1 << 20);
+        return ctx;
+    }
+
+    private static TlsDoor door(final StandaloneServer of) {
+        return Objects.requireNonNull(of.tls());
+    }
+
+    private TlsFiles showing(final Authority.Issued files) {
+        return new TlsFiles(authority.ca(), files.certificate(), files.key());
+    }
+
+    private static String channel(final StandaloneServer of) {
+        return "tls:localhost:" + of.tlsPort();
+    }
+
+    private SessionContext session(final StandaloneServer of, final Role role) {
+        return new SessionContext()
+                .channel(channel(of))
+                .tls(new TlsConnector(trusting))
+                .role(role)
+                .incarnation(1)
+                .secret(secret(role))
+                .connectTimeoutNs(TIMEOUT_NS);
+    }
+
+    private static BlockingOperator operator(final SessionContext session) {
+        return BlockingOperator.connect(session, TIMEOUT_NS);
+    }
+
+    private void assertRefused(final StandaloneServer by, final TlsFiles files, final String words) {
+        assertThatThrownBy(() -> operator(session(by, Role.OPERATOR).tls(new TlsConnector(files))))
+                .isInstanceOf(StowageException.class)
+                .hasMessageContaining(words);
+    }
+
+    private RawTlsClient open(final Role role, final int sender) throws IOException {
+        final RawTlsClient client = new RawTlsClient(tls, server.tlsPort());
+        assertThat(client.open(server.clusterId(), role, sender, secret(role)).result())
+                .isEqualTo(ResultCode.OK);
+        return client;
+    }
+
+    private byte[] secret(final Role role) {
+        return Objects.requireNonNull(secrets.of(role));
+    }
+
+    private static ResultCode resultOf(final DirectBuffer reply) {
+        return new ReplyHeaderDecoder()
+                .wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH)
+                .result();
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadlineNs).as("late").isNegative();
+            idle.idle();
+        }
+    }
+}

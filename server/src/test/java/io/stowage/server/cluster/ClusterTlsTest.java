@@ -1,0 +1,112 @@
+package io.stowage.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SessionEventDecoder;
+import io.stowage.faults.Authority;
+import io.stowage.server.DatagramChunks;
+import io.stowage.server.FrameBuilder;
+import io.stowage.server.RawTlsClient;
+import io.stowage.server.config.Key;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients that speak to a cluster over TLS: to whoever leads. */
+@Timeout(300)
+class ClusterTlsTest {
+    private static final int MEMBERS = 3;
+    private static final int CHUNKS = 6;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
+
+    @TempDir
+    private Path directory;
+
+    private final Secrets secrets = Secrets.generate(new SecureRandom());
+
+    @Test
+    void shouldNameTheLeaderAndServeByWhoeverLeads() throws IOException {
+        final Authority authority = new Authority(directory.resolve("ca"));
+        final Authority.Issued own = authority.server();
+        final TlsFiles trusting = new TlsFiles(authority.ca(), null, null);
+        try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets);
+                DatagramChunks chunks = new DatagramChunks()) {
+            // given: each door on TCP at the second of its member's ports
+            final List<String> doors = new ArrayList<>();
+            for (int id = 0; id < MEMBERS; id++) {
+                final ClusterMemberContext ctx = cluster.context(id);
+                doors.add("localhost:" + (ctx.members().member(id).port() + 1));
+                ctx.config()
+                        .set(Key.TLS_ENDPOINT, doors.getLast())
+                        .set(Key.TLS_CERTIFICATE, own.certificate().toString())
+                        .set(Key.TLS_KEY, own.key().toString());
+                cluster.start(id, ctx);
+            }
+            final TlsConnector node = new TlsConnector(trusting);
+            final Function<Role, SessionContext> sessions = role -> new SessionContext()
+                    .channel("tls:" + String.join(",", doors))
+                    .tls(node)
+                    .role(role)
+                    .secret(Objects.requireNonNull(secrets.of(role)))
+                    .errorHandler(lost -> {})
+                    .connectTimeoutNs(TIMEOUT_NS);
+            for (int i = 0; i < CHUNKS; i++) {
+                chunks.add(sessions.apply(Role.CHUNK));
+            }
+            chunks.awaitAcks();
+            final List<Integer> ids = chunks.ids();
+            final int leader = cluster.awaitLeader().memberId();
+            final ClusterMember follower = cluster.member((leader + 1) % MEMBERS);
+            try (RawTlsClient client = new RawTlsClient(trusting.read(), follower.tlsPort())) {
+                final SessionEventDecoder verdict = client.open(TestCluster.CLUSTER, Role.OPERATOR, 0, new byte[32]);
+                assertThat(verdict.result()).isEqualTo(ResultCode.NOT_LEADER);
+                assertThat(verdict.leaderMember()).isEqualTo(leader);
+                assertThat(verdict.detail()).isEqualTo(doors.get(leader));
+            }
+
+            // when: it hands over, asked through its own door
+            try (StowageClient operator = StowageClient.connect(sessions.apply(Role.OPERATOR))) {
+                assertThat(operator.leaderMember()).isEqualTo(leader);
+                final UnsafeBuffer handOver = new FrameBuilder()
+                        .as(TestCluster.CLUSTER, Role.OPERATOR, 0)
+                        .handOver(leader);
+                assertThat(operator.offer(handOver, 0, handOver.capacity())).isPositive();
+                chunks.await(() -> operator.poll((frame, offset, length) -> true) >= 0
+                        && operator.state() == StowageClient.State.LOST);
+            }
+            final int second = cluster.awaitLeaderOtherThan(leader).memberId();
+            assertServed(chunks, ids, sessions);
+
+            // when: the next one stops
+            cluster.await(() -> cluster.member(leader).leaderMember() == second, "it does not follow");
+            cluster.stop(second);
+            assertServed(chunks, ids, sessions);
+        }
+    }
+
+    private static void assertServed(
+            final DatagramChunks chunks, final List<Integer> ids, final Function<Role, SessionContext> sessions) {
+        chunks.awaitAcks();
+        assertThat(chunks.ids()).isEqualTo(ids).doesNotContain(0);
+        try (BlockingOperator operator = BlockingOperator.connect(sessions.apply(Role.OPERATOR), TIMEOUT_NS)) {
+            chunks.await(() -> operator.status().healthy() == CHUNKS);
+        }
+    }
+}
