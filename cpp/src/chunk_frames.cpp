@@ -16,6 +16,20 @@ void putIp(codecs::IpAddress &to, const std::string &text) {
     to.high(words.high).low(words.low);
 }
 
+void putDisk(codecs::KeepAlive &message, const DiskHealth &disk) {
+    constexpr int kAllPercent = 100;
+    message.diskLatencyMicros(disk.latencyMicros)
+        .diskModel(disk.model)
+        .diskMediaErrors(disk.mediaErrors)
+        .linkMegabits(disk.linkMegabits)
+        .linkBestMegabits(disk.linkBestMegabits)
+        .diskKelvin(disk.kelvin)
+        .diskWarnings(disk.warnings)
+        .diskSpareUsedPercent(static_cast<std::uint8_t>(std::max(0, kAllPercent - disk.sparePercent)))
+        .diskWearPercent(disk.wearPercent)
+        .putDiskName(std::string_view(disk.name).substr(0, codecs::KeepAlive::diskNameLength()));
+}
+
 void putTier(codecs::KeepAlive::Tiers &tiers, const std::optional<TierSpace> &space, codecs::Tier::Value tier) {
     if (space) {
         tiers.next()
@@ -75,6 +89,7 @@ Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabili
         .runningSinks(measured.runningSinks)
         .runningElevates(measured.runningElevates)
         .warning(measured.warning ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE);
+    putDisk(message, measured.disk);
     const std::int64_t correlationId = identity.writeTo(message.header());
     const int tierCount = (measured.capacity ? 1 : 0) + (measured.performance ? 1 : 0);
     codecs::KeepAlive::Tiers &tiers = message.tiersCount(static_cast<std::uint16_t>(tierCount));

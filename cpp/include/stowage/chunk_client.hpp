@@ -52,6 +52,23 @@ struct Peer {
     std::uint16_t lossPerMille = 0;
 };
 
+/// The disk of a chunk and the link of its node, from which the server makes its health score. Leave what is not known.
+struct DiskHealth {
+    /// Bits of `warnings`, as in NVMe's critical warning. With any but kTemperature, the chunk's data is moved away.
+    static constexpr std::uint8_t kSpareLow = 1, kTemperature = 2, kUnreliable = 4, kReadOnly = 8, kBackupFailed = 16;
+
+    std::string name;                 ///< As in "nvme3n1"; the first 16 bytes are sent.
+    std::uint32_t model = 0;          ///< Shared by disks whose latencies may be compared.
+    std::uint32_t latencyMicros = 0;  ///< Median of small reads past the page cache.
+    std::uint8_t warnings = 0;
+    std::uint8_t sparePercent = 100;
+    std::uint8_t wearPercent = 0;
+    std::uint32_t mediaErrors = 0;
+    std::uint16_t kelvin = 0;
+    std::uint32_t linkMegabits = 0;
+    std::uint32_t linkBestMegabits = 0;  ///< The most that the link has had.
+};
+
 /// What a chunk measured of itself. It also keeps the fence that was the newest when the measurement began: the server must
 /// not think that the figures hold what became live afterwards.
 struct Measurement {
@@ -70,6 +87,7 @@ struct Measurement {
     std::uint16_t runningElevates = 0;
     bool warning = false;  ///< The chunk knows an error of itself: health WARNING.
     std::vector<Peer> peers;
+    DiskHealth disk;
 
 private:
     friend class ChunkProtocol;

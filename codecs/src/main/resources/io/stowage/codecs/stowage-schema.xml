@@ -38,6 +38,7 @@
     <type name="Nonce" primitiveType="uint8" length="32" description="Random bytes of a challenge"/>
     <type name="Seal" primitiveType="uint8" length="16" description="First half of an HMAC-SHA-256 under the key of a session"/>
     <type name="Proof" primitiveType="uint8" length="32" description="HMAC-SHA-256 of a challenge under the secret of the role"/>
+    <type name="DeviceName" primitiveType="char" length="16" characterEncoding="UTF-8" description="The name of a device, padded with zeros; all zeros: not given"/>
     <type name="Text128" primitiveType="char" length="128" characterEncoding="UTF-8" description="A host name, an address or a short text, UTF-8, padded with zeros"/>
     <enum name="BooleanType" encodingType="uint8" description="Yes or no">
       <validValue name="FALSE" description="No">0</validValue>
@@ -87,6 +88,16 @@
       <validValue name="LEFT_OUT" description="An operator has left it out of balance">2</validValue>
       <validValue name="LEAVES" description="It is being removed">3</validValue>
       <validValue name="LOST" description="What it held is rebuilt elsewhere">4</validValue>
+      <validValue name="AILING" description="Its health score is lowered: it gains nothing, and at 0 it gives what the others can take">5</validValue>
+    </enum>
+    <enum name="Ailment" encodingType="uint8" sinceVersion="3" description="Why the health score of a chunk is lowered">
+      <validValue name="NONE" description="It is not">0</validValue>
+      <validValue name="FAILING" description="Its disk says that it fails">1</validValue>
+      <validValue name="SLOW" description="Its disk is slow beside its like">2</validValue>
+      <validValue name="LINK" description="The link of its node has less than half of its best speed">3</validValue>
+      <validValue name="MEDIA_ERRORS" description="Its disk has had new media errors within a day">4</validValue>
+      <validValue name="TEMPERATURE" description="Its disk says that it is too hot or too cold">5</validValue>
+      <validValue name="WORN" description="Its disk has used up its rated endurance">6</validValue>
     </enum>
     <enum name="RepositionKind" encodingType="uint8" description="Why a segment is rebuilt on another chunk">
       <validValue name="RECOVER" description="The segment is missing">0</validValue>
@@ -304,6 +315,7 @@
       <validValue name="BALANCE_START_PPM" sinceVersion="3" description="Balance starts where a chunk is off its target by this share of its capacity, parts per million">30</validValue>
       <validValue name="BALANCE_END_PPM" sinceVersion="3" description="Balance ends when no chunk is off its target by more than this share of the target, parts per million">31</validValue>
       <validValue name="MODE_STAY_MS" sinceVersion="3" description="The least time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
+      <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks whose health score may be lowered at once, at least one chunk, parts per million; 0: poor disks are only reported">33</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -510,6 +522,16 @@
     <field name="runningSinks" id="11" type="uint16" description="Running sinks"/>
     <field name="runningElevates" id="12" type="uint16" description="Running elevates"/>
     <field name="warning" id="13" type="BooleanType" description="It reports an error itself"/>
+    <field name="diskLatencyMicros" id="24" type="uint32" sinceVersion="3" description="Median time of a small read past the page cache, microseconds; 0: not measured"/>
+    <field name="diskModel" id="25" type="uint32" sinceVersion="3" description="Any number that disks share whose latencies may be compared: the same model, measured the same way"/>
+    <field name="diskMediaErrors" id="26" type="uint32" sinceVersion="3" description="Media errors in the life of the disk"/>
+    <field name="linkMegabits" id="27" type="uint32" sinceVersion="3" description="Speed of its node's link, Mb/s; 0: not known"/>
+    <field name="linkBestMegabits" id="28" type="uint32" sinceVersion="3" description="The highest speed that this link has had, Mb/s"/>
+    <field name="diskKelvin" id="29" type="uint16" sinceVersion="3" description="Temperature of the disk; 0: not known"/>
+    <field name="diskWarnings" id="30" type="uint8" sinceVersion="3" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed"/>
+    <field name="diskSpareUsedPercent" id="31" type="uint8" sinceVersion="3" description="100 less the spare that is left"/>
+    <field name="diskWearPercent" id="32" type="uint8" sinceVersion="3" description="Share of the rated endurance that is used; may exceed 100"/>
+    <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="What the node calls the disk, as in nvme3n1"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -923,6 +945,12 @@
     <group name="chunks" id="4" dimensionType="groupSizeEncoding" description="The set; none: the chunks that are REMOVING">
       <field name="chunk" id="5" type="uint32" description="Chunk id"/>
     </group>
+  </sbe:message>
+  <sbe:message name="DisksQuery" id="169" sinceVersion="3" description="What chunks tell of their disks and links, and their health scores">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="onlyAiling" id="4" type="BooleanType" description="Leave out those that are well"/>
   </sbe:message>
 
   <!-- Replies to commands -->
@@ -1450,6 +1478,27 @@
       <field name="tier" id="28" type="Tier" description="Tier"/>
       <field name="feasible" id="29" type="BooleanType" description="Nothing is missing, and there are as many places as the widest extent has segments"/>
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will stand in fewer zones or racks than now"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk that tells anything">
+      <field name="chunk" id="4" type="uint32" description="Chunk id"/>
+      <field name="peersLatencyMicros" id="5" type="uint32" description="Geometric mean of its like that are at least as busy, microseconds; 0: too few to compare with"/>
+      <field name="diskLatencyMicros" id="6" type="uint32" description="Median time of a small read past the page cache, microseconds; 0: not measured"/>
+      <field name="diskModel" id="7" type="uint32" description="Any number that disks share whose latencies may be compared: the same model, measured the same way"/>
+      <field name="diskMediaErrors" id="8" type="uint32" description="Media errors in the life of the disk"/>
+      <field name="linkMegabits" id="9" type="uint32" description="Speed of its node's link, Mb/s; 0: not known"/>
+      <field name="linkBestMegabits" id="10" type="uint32" description="The highest speed that this link has had, Mb/s"/>
+      <field name="diskKelvin" id="11" type="uint16" description="Temperature of the disk; 0: not known"/>
+      <field name="diskWarnings" id="12" type="uint8" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed"/>
+      <field name="diskSpareUsedPercent" id="13" type="uint8" description="100 less the spare that is left"/>
+      <field name="diskWearPercent" id="14" type="uint8" description="Share of the rated endurance that is used; may exceed 100"/>
+      <field name="diskName" id="15" type="DeviceName" description="What the node calls the disk, as in nvme3n1"/>
+      <field name="score" id="16" type="uint8" description="Health score in force, 0 to 100: the share of its capacity by which it is weighed; at 0 its data is moved away"/>
+      <field name="deservedScore" id="17" type="uint8" description="What it would have if DISK_HEALTH_SHARE_PPM allowed"/>
+      <field name="ailment" id="18" type="Ailment" description="Why that is below 100"/>
     </group>
   </sbe:message>
 

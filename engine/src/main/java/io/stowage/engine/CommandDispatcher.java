@@ -14,6 +14,7 @@ import io.stowage.engine.chunk.ChunkCommands;
 import io.stowage.engine.chunk.ChunkPlaces;
 import io.stowage.engine.chunk.ChunkStates;
 import io.stowage.engine.chunk.DiskGoneCommand;
+import io.stowage.engine.chunk.DiskWatch;
 import io.stowage.engine.chunk.IsolationCommands;
 import io.stowage.engine.chunk.KeepAliveCommand;
 import io.stowage.engine.chunk.NetworkWatch;
@@ -86,6 +87,7 @@ final class CommandDispatcher {
     private final QuietKeepAlive quietKeepAlive;
     private final PeerCommands peerCommands;
     private final SilenceWatch silenceWatch;
+    private final DiskWatch diskWatch;
     private final ExtentManagerCommands extentManagerCommands;
     private final AllocationCommands allocationCommands;
     private final RepositionCommands repositionCommands;
@@ -158,6 +160,7 @@ final class CommandDispatcher {
         peerCommands = new PeerCommands(tables, replies);
         final NetworkWatch network = new NetworkWatch(tables, isolationCommands);
         silenceWatch = new SilenceWatch(tables, chunkStates, isolationCommands, network);
+        diskWatch = new DiskWatch(tables, candidates);
         senders = new ExtentManagers(tables.cluster, tables.ems, replies);
         extentManagerCommands = new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, replies);
         placement = new Placement(tables, candidates);
@@ -233,12 +236,14 @@ final class CommandDispatcher {
             case ChunksHeardDecoder.TEMPLATE_ID -> quietKeepAlive.heard(command);
             case TickDecoder.TEMPLATE_ID -> {
                 tick.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+                final long lastTickMs = tables.cluster.lastTickAtMs();
                 silenceWatch.onTick(command);
                 if (tables.cluster.level() >= RulesLevel.V0_2) {
                     capabilities.onTick(command);
                 }
                 if (tables.cluster.level() >= RulesLevel.V0_3) {
                     slotExpiry.onTick(command);
+                    diskWatch.onTick(command.timestampMs(), lastTickMs);
                     planner.onTick(command);
                     modes.onTick(command);
                 }

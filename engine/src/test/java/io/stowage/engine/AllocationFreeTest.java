@@ -11,8 +11,11 @@ import io.stowage.codecs.EndRepositionsEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,19 +88,56 @@ class AllocationFreeTest {
         }
     }
 
+    @Test
+    void shouldJudgeDisksWithoutGarbage() {
+        try (EngineFixture fixture = new EngineFixture()) {
+            fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+            for (int i = 1; i <= 8; i++) {
+                fixture.healthyChunk(i, 100 * GIB);
+                final KeepAliveWriter alive =
+                        fixture.local.keepAlive(new Sender(Role.CHUNK, i, 1, fixture.sessionId), -1);
+                alive.fields().diskLatencyMicros(i == 1 ? 100_000 : 500);
+                alive.tier(Tier.CAPACITY, 100 * GIB);
+                fixture.local.require(fixture.local.submit(alive.encodedLength()));
+            }
+            fixture.tick(1_000);
+            final DirectBuffer tick = fixture.log.getLast().frame();
+            final Engine engine = fixture.engine;
+
+            shouldMakeNoGarbage(
+                    () -> {
+                        for (int second = 0; second < 500; second++) {
+                            final long position = LogPosition.after(engine.position(), tick.capacity());
+                            engine.onEntry(
+                                    position,
+                                    engine.timestampMs() + 1_000,
+                                    0,
+                                    tick,
+                                    0,
+                                    tick.capacity(),
+                                    ReplySink.NONE);
+                        }
+                    },
+                    0);
+        }
+    }
+
     private static void shouldMakeNoGarbage(final Engine engine, final LoggedEngine.Entry... entries) {
-        run(engine, entries);
+        shouldMakeNoGarbage(() -> run(engine, entries), 4_095);
+    }
+
+    private static void shouldMakeNoGarbage(final Runnable work, final long mostBytes) {
+        work.run();
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long thread = Thread.currentThread().threadId();
         long least = Long.MAX_VALUE;
         for (int attempt = 0; attempt < 5 && least > 0; attempt++) {
             final long before = threads.getThreadAllocatedBytes(thread);
-            run(engine, entries);
+            work.run();
             least = Math.min(least, threads.getThreadAllocatedBytes(thread) - before);
         }
 
-        assertThat(least / ROUNDS).isZero();
-        assertThat(least).as("bytes over %d rounds", ROUNDS).isLessThan(4_096);
+        assertThat(least).as("bytes of all rounds").isLessThanOrEqualTo(mostBytes);
     }
 
     private static void run(final Engine engine, final LoggedEngine.Entry... entries) {

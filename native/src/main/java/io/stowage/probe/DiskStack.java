@@ -37,7 +37,8 @@ final class DiskStack {
     /** The names of the disks behind a device such as {@code md0} or {@code sda1}. */
     List<String> behindName(final String name) throws IOException {
         final Path whole = sys.resolve("block").resolve(name);
-        return behind(List.of(Files.exists(whole) ? whole : sys.resolve("class/block").resolve(name)));
+        return behind(
+                List.of(Files.exists(whole) ? whole : sys.resolve("class/block").resolve(name)));
     }
 
     /** The names of the disks behind a file system. */

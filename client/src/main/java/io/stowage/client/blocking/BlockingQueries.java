@@ -7,6 +7,8 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.ConfigQueryEncoder;
 import io.stowage.codecs.ConfigReplyDecoder;
+import io.stowage.codecs.DisksQueryEncoder;
+import io.stowage.codecs.DisksReplyDecoder;
 import io.stowage.codecs.EmsQueryEncoder;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.FailureDomain;
@@ -540,6 +542,25 @@ public sealed class BlockingQueries permits BlockingOperator {
         return outcome(reply).reason() == Reason.UNKNOWN_TEMPLATE
                 ? List.of()
                 : read(decode(reply, new TroublesReplyDecoder()).rows(), ReplyRows::trouble);
+    }
+
+    /**
+     * What chunks tell of their disks and links, and their health scores.
+     *
+     * @param onlyAiling whether those that are well are left out.
+     * @return one entry a chunk that tells anything; none where the server is of a version that does not know.
+     */
+    public List<DiskRow> disks(final boolean onlyAiling) {
+        return listing(DiskRow::of, after -> {
+            final DirectBuffer frame = send(begin(new DisksQueryEncoder())
+                    .after(after)
+                    .onlyAiling(onlyAiling ? BooleanType.TRUE : BooleanType.FALSE));
+            if (outcome(frame).reason() == Reason.UNKNOWN_TEMPLATE) {
+                return new Page<DisksReplyDecoder.RowsDecoder>(0, List.of());
+            }
+            final DisksReplyDecoder reply = decode(frame, new DisksReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
+        });
     }
 
     /** Rows of a listing, and the id behind which more follow; 0: none do. */

@@ -95,6 +95,7 @@ final class ChunkFrames {
                 .runningSinks(measured.runningSinks())
                 .runningElevates(measured.runningElevates())
                 .warning(measured.hasWarning() ? BooleanType.TRUE : BooleanType.FALSE);
+        measured.diskFigures().writeTo(figures);
         encodeTier(measured, Tier.CAPACITY);
         encodeTier(measured, Tier.PERFORMANCE);
         for (int i = 0; i < measured.peerCount(); i++) {

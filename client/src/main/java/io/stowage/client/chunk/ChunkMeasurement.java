@@ -31,6 +31,7 @@ public final class ChunkMeasurement {
     private int runningSinks;
     private int runningElevates;
     private boolean warning;
+    private final DiskFigures disk = new DiskFigures();
     private int[] peers = new int[8];
     private long[] peerRoundTripMicros = new long[8];
     private int[] peerLossPerMille = new int[8];
@@ -111,6 +112,59 @@ public final class ChunkMeasurement {
     }
 
     /**
+     * Which disk it has, and how fast that answers. A disk that is much slower than its like gets less new data, and in the end loses what it has.
+     *
+     * @param name          as in {@code nvme3n1}; the first 16 characters are sent.
+     * @param model         any number that disks share whose latencies may be compared: the same model, measured the same way.
+     * @param latencyMicros median time of a small read past the page cache, microseconds; 0: not measured.
+     * @return this.
+     */
+    public ChunkMeasurement disk(final String name, final int model, final long latencyMicros) {
+        disk.name = name;
+        disk.model = model;
+        disk.latencyMicros = latencyMicros;
+        return this;
+    }
+
+    /**
+     * What its disk says of itself.
+     *
+     * @param warnings     NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also for an ATA disk that says that it fails), 8 read-only,
+     *                     16 power-loss protection failed. With any but 2, its data is moved away.
+     * @param sparePercent that is left; 100 where it is not known.
+     * @param wearPercent  of its rated endurance; 0 where it is not known.
+     * @param mediaErrors  in its life.
+     * @param kelvin       its temperature; 0: not known.
+     * @return this.
+     */
+    public ChunkMeasurement smart(
+            final int warnings,
+            final int sparePercent,
+            final int wearPercent,
+            final long mediaErrors,
+            final int kelvin) {
+        disk.warnings = warnings;
+        disk.sparePercent = sparePercent;
+        disk.wearPercent = wearPercent;
+        disk.mediaErrors = mediaErrors;
+        disk.kelvin = kelvin;
+        return this;
+    }
+
+    /**
+     * How fast the link of its node is. Below half of its best, the chunk gets less new data.
+     *
+     * @param megabits     a second, now; 0: not known.
+     * @param bestMegabits a second, the most that it has had.
+     * @return this.
+     */
+    public ChunkMeasurement link(final long megabits, final long bestMegabits) {
+        disk.linkMegabits = megabits;
+        disk.linkBestMegabits = bestMegabits;
+        return this;
+    }
+
+    /**
      * Another chunk whose reachability was measured; call it once for each.
      *
      * @param chunk           id.
@@ -146,8 +200,13 @@ public final class ChunkMeasurement {
         Arrays.fill(offered, false);
         load(0, 0, 0, 0);
         running(0, 0, 0, 0);
+        disk("", 0, 0).smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0).link(0, 0);
         warning = false;
         peerCount = 0;
+    }
+
+    DiskFigures diskFigures() {
+        return disk;
     }
 
     int fenceEpoch() {

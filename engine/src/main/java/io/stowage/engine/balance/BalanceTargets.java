@@ -8,6 +8,7 @@ import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
@@ -27,7 +28,8 @@ import java.util.function.IntPredicate;
  *  it holds one replica of each extent at most: 12       the large rack 40 %, the others 80 %
  * </pre>
  *
- * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. The widest extent in use sets the bounds; they are the
+ * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. An ailing chunk keeps what it has, or
+ * gives what {@link AilingSources} allows. The widest extent in use sets the bounds; they are the
  * narrowest, so the targets can be reached. Allocates nothing.
  */
 public final class BalanceTargets {
@@ -39,12 +41,14 @@ public final class BalanceTargets {
 
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final ConfigTable config;
     private final PlanTable plan;
     private final ExtentWidthTable widths;
     private final ChunkLoads chunkLoads;
     private final CandidateIndex index;
     private final TopologyOrder order;
+    private final AilingSources sources;
 
     // By position.
     private final long[] loads;
@@ -71,12 +75,14 @@ public final class BalanceTargets {
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
         space = tables.chunkSpace;
+        disks = tables.disks;
         config = tables.config;
         plan = tables.plan;
         widths = tables.extentWidths;
         chunkLoads = tables.loads;
         this.index = index;
         order = index.order();
+        sources = new AilingSources(tables, index);
         loads = new long[chunks.capacity()];
         targets = new long[chunks.capacity()];
         roles = new BalanceRole[chunks.capacity()];
@@ -92,7 +98,7 @@ public final class BalanceTargets {
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
         weighThin();
-        collect(leaves);
+        collect(pool, leaves);
         final long capacity = sum(sharingCapacity, start, end);
         if (capacity > 0) {
             final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
@@ -119,20 +125,25 @@ public final class BalanceTargets {
         thinSparsePpm = ChunkLoads.sparsePpm(used, nominal);
     }
 
-    private void collect(final IntPredicate leaves) {
-        total = sharingCapacity[start] = leftOutLoad[start] = stayingLoad[start] = 0;
+    private void collect(final int pool, final IntPredicate leaves) {
+        total = 0;
         for (int position = start; position < end; position++) {
             final int chunk = chunk(position);
             final BalanceRole role = roleOf(chunk, leaves);
-            final boolean isLeftOut = role == BalanceRole.LEFT_OUT;
-            final boolean isSharing = role == BalanceRole.SHARES;
             final long load = loadOf(chunk, role);
             roles[position] = role;
             loads[position] = load;
-            targets[position] = isLeftOut || isSharing ? load : 0;
+            targets[position] = role == BalanceRole.LOST || role == BalanceRole.LEAVES ? 0 : load;
             total += load;
+        }
+        if (disks.isAnyAiling()) {
+            sources.lower(this, targets, widths.widest(pool, tier));
+        }
+        sharingCapacity[start] = leftOutLoad[start] = stayingLoad[start] = 0;
+        for (int position = start; position < end; position++) {
+            final boolean isSharing = roles[position] == BalanceRole.SHARES;
             sharingCapacity[position + 1] = sharingCapacity[position] + (isSharing ? capacity(position) : 0);
-            leftOutLoad[position + 1] = leftOutLoad[position] + (isLeftOut ? load : 0);
+            leftOutLoad[position + 1] = leftOutLoad[position] + (isSharing ? 0 : targets[position]);
             stayingLoad[position + 1] = stayingLoad[position] + targets[position];
         }
     }
@@ -144,9 +155,10 @@ public final class BalanceTargets {
         if (leaves.test(chunk)) {
             return BalanceRole.LEAVES;
         }
-        return plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0
-                ? BalanceRole.LEFT_OUT
-                : BalanceRole.SHARES;
+        if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0) {
+            return BalanceRole.LEFT_OUT;
+        }
+        return disks.isAiling(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
     }
 
     /** A lost chunk measures nothing any more: what is still to be rebuilt of it is what the reports say. */
@@ -283,9 +295,14 @@ public final class BalanceTargets {
         return roles[position];
     }
 
-    /** Whether a chunk gives and gains by balance. */
+    /** Whether a chunk gives or gains by balance. */
     public boolean takesPart(final int position) {
-        return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
+        return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND || isSource(position);
+    }
+
+    /** Whether a chunk should give for its health. */
+    boolean isSource(final int position) {
+        return roles[position] == BalanceRole.AILING && targets[position] < loads[position];
     }
 
     /** The share of the pool's thin bytes that is not stored, parts per million. */

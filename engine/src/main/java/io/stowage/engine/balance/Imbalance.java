@@ -103,12 +103,22 @@ public final class Imbalance {
         final long off = over > 0 ? over : Math.min(-over, surplus);
         final long capacity = targets.capacity(position);
         offPpm = Math.max(offPpm, ChunkLoads.ppm(off, capacity));
-        if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
+        if (targets.isSource(position) && hasSegmentToGive(targets, position)) {
+            isEven = false;
+            isUneven = true;
+        } else if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
             isEven = false;
             isAnyShort |= over < 0;
             isUneven |= off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
         }
+    }
+
+    /** On a failing disk the last segment matters as much as the first. */
+    private boolean hasSegmentToGive(final BalanceTargets targets, final int position) {
+        final long target = targets.target(position);
+        return chunks.segments(targets.chunk(position), targets.tier()) > 0
+                && (target == 0 || targets.load(position) - target >= config.value(Setting.EXTENT_BYTES));
     }
 
     /** Whether a chunk is so far off that balance starts. */

@@ -13,7 +13,7 @@ import io.stowage.engine.table.TableMemory;
  *   12 slack: what may come while no view changes, at least so much
  * </pre>
  *
- * All of these count MiB; the weight is the capacity, at least 1. Four positions are a block, which is a cache line and what trees count
+ * All of these count MiB; the weight is the capacity by the health score, at least 1. Four positions are a block, which is a cache line and what trees count
  * by. A position is told by its <i>lane</i> where several of its figures are looked at.
  */
 final class CandidateBlocks {

@@ -2,6 +2,7 @@ package io.stowage.engine.candidate;
 
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
@@ -9,12 +10,14 @@ import io.stowage.engine.state.Tables;
 final class ChunkEligibility {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final SpaceLimits limits;
     private long extentBytes;
 
     ChunkEligibility(final Tables tables) {
         chunks = tables.chunks;
         space = tables.chunkSpace;
+        disks = tables.disks;
         limits = tables.limits;
     }
 
@@ -65,8 +68,10 @@ final class ChunkEligibility {
         return Math.max(0, Math.min(room, most));
     }
 
+    /** Its capacity, or as much of it as its health score says, MiB. */
     int weightOf(final int chunk, final int tier) {
-        return CandidateBlocks.atMostInt(Math.max(1, space.capacity(chunk, tier) >> CandidateBlocks.MIB_SHIFT));
+        final long bytes = disks.weighed(chunk, space.capacity(chunk, tier));
+        return CandidateBlocks.atMostInt(Math.max(1, bytes >> CandidateBlocks.MIB_SHIFT));
     }
 
     int filledOf(final int chunk, final int tier) {

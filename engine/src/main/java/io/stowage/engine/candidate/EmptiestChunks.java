@@ -3,13 +3,14 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 
 /**
- * How empty each chunk is, in the order of the topology, to look up where a move goes. Each tier has four planes: all chunks that take segments or those below their
+ * How empty each chunk is, in the order of the topology, to look up where a move goes. Each tier has four planes: all sound chunks that take segments or those below their
  * target, with a slot for a move or whatever their slots.
  *
  * <p>New data must not pay for it. So it is made when a move asks, and follows only what makes a chunk emptier: a value may be too high, never too low. Who finds the largest
@@ -22,6 +23,7 @@ public final class EmptiestChunks {
     private static final double STEPS = 1L << 40;
 
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final PlanTable plan;
     private final ChunkLoads loads;
     private final TopologyOrder order;
@@ -33,6 +35,7 @@ public final class EmptiestChunks {
     EmptiestChunks(
             final Tables tables, final TopologyOrder order, final ChunkEligibility eligibility, final FreeSlots slots) {
         space = tables.chunkSpace;
+        disks = tables.disks;
         plan = tables.plan;
         loads = tables.loads;
         this.order = order;
@@ -106,6 +109,7 @@ public final class EmptiestChunks {
         final long capacity = space.capacity(chunk, tier);
         final boolean isIn = load < capacity
                 && eligibility.takesSegments(chunk, tier)
+                && !disks.isAiling(chunk)
                 && ((plane & GAINS) == 0 || load < plan.get(chunk, tier, OfTier.TARGET))
                 && ((plane & HAS_SLOT) == 0 || slots.forMoves(chunk) > 0);
         return isIn ? 1 + (long) ((capacity - load) * STEPS / capacity) : 0;

@@ -19,6 +19,7 @@ import io.stowage.engine.space.Reports;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Tables;
@@ -34,6 +35,7 @@ public final class ChunkCommands {
     private final NodeCommands nodeCommands;
     private final PoolTable pools;
     private final ChunkTable chunks;
+    private final DiskTable disks;
     private final ChunkStates states;
     private final SpaceAccounting accounting;
     private final CandidateIndex candidates;
@@ -72,6 +74,7 @@ public final class ChunkCommands {
         nodes = tables.nodes;
         pools = tables.pools;
         chunks = tables.chunks;
+        disks = tables.disks;
         this.topology = topology;
         this.nodeCommands = nodeCommands;
         this.states = states;
@@ -200,6 +203,7 @@ public final class ChunkCommands {
         moves.chunkRemoved(chunk);
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
+        disks.forget(chunk);
         chunks.remove(chunk);
     }
 

@@ -37,6 +37,7 @@ public final class KeepAliveCommand {
     private final SpaceAccounting accounting;
     private final CandidateIndex candidates;
     private final NodeHealthTable paths;
+    private final DiskFacts disk;
     private final Replies replies;
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
@@ -50,6 +51,7 @@ public final class KeepAliveCommand {
         cluster = tables.cluster;
         chunks = tables.chunks;
         paths = tables.nodeHealth;
+        disk = new DiskFacts(tables);
         this.states = states;
         this.accounting = accounting;
         this.candidates = candidates;
@@ -185,6 +187,7 @@ public final class KeepAliveCommand {
                 keepAlive.runningMigrates(),
                 keepAlive.runningSinks(),
                 keepAlive.runningElevates());
+        disk.take(keepAlive, chunk);
         chunks.alive(chunk, command.timestampMs(), command.timestampMs() - cluster.pausedMs(), command.position());
         if (speaksForItself(command)) {
             accounting.measuredOver(chunk, command.sessionId());

@@ -24,6 +24,7 @@ public final class QuietKeepAlive {
     private final ChunkTable chunks;
     private final SpaceAccounting accounting;
     private final NodeHealthTable paths;
+    private final DiskFacts disk;
     private final KeepAliveCommand answers;
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final ChunksHeardDecoder heard = new ChunksHeardDecoder();
@@ -32,6 +33,7 @@ public final class QuietKeepAlive {
         cluster = tables.cluster;
         chunks = tables.chunks;
         paths = tables.nodeHealth;
+        disk = new DiskFacts(tables);
         this.accounting = accounting;
         this.answers = answers;
     }
@@ -72,6 +74,7 @@ public final class QuietKeepAlive {
                         keepAlive.runningMigrates(),
                         keepAlive.runningSinks(),
                         keepAlive.runningElevates())
+                && !disk.areNews(keepAlive, chunk)
                 && areTiersLikeBefore(chunk);
     }
 

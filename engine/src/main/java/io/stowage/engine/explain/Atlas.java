@@ -6,6 +6,7 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
@@ -24,6 +25,7 @@ final class Atlas {
     private final PoolTable pools;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final MutableDirectBuffer name = new UnsafeBuffer(new byte[Protocol.MAX_NAME_LENGTH]);
 
     Atlas(final Tables tables) {
@@ -32,6 +34,7 @@ final class Atlas {
         pools = tables.pools;
         chunks = tables.chunks;
         space = tables.chunkSpace;
+        disks = tables.disks;
     }
 
     Explanation.Place place(final int chunk, final int tier) {
@@ -48,7 +51,8 @@ final class Atlas {
                 domain(nodes.rack(node)),
                 nodes.brick(node) == RowTable.NONE ? "" : domain(nodes.brick(node)),
                 space.capacity(chunk, tier),
-                space.allocated(chunk, tier));
+                space.allocated(chunk, tier),
+                disks.score(chunk));
     }
 
     private String domain(final int row) {

@@ -212,6 +212,7 @@ public record Explanation(
      * @param brick          name; empty: none.
      * @param capacityBytes  valid capacity of the tier.
      * @param allocatedBytes of the tier, before the segment.
+     * @param score          of its health: the share of its capacity that counts for draw and load, percent.
      */
     public record Place(
             int chunk,
@@ -223,7 +224,8 @@ public record Explanation(
             String rack,
             String brick,
             long capacityBytes,
-            long allocatedBytes) {}
+            long allocatedBytes,
+            int score) {}
 
     /**
      * A chunk that could have been chosen.

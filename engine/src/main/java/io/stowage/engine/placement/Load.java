@@ -5,6 +5,7 @@ import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -23,12 +24,14 @@ import io.stowage.engine.state.Tables;
  * </pre>
  *
  * What is allocated, the segment and the capacity count in whole MiB. Where nothing else counts they are compared by products, which are
- * exact; all other ratios are doubles: IEEE 754 gives the same bits everywhere. Chunks of different sizes fill to the same ratio.
+ * exact; all other ratios are doubles: IEEE 754 gives the same bits everywhere. Chunks of different sizes fill to the same ratio. The capacity of an ailing chunk
+ * counts by its health score.
  */
 final class Load {
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final SpaceLimits limits;
     private final CandidateIndex index;
     private final CandidateViews views;
@@ -43,6 +46,7 @@ final class Load {
         config = tables.config;
         chunks = tables.chunks;
         space = tables.chunkSpace;
+        disks = tables.disks;
         limits = tables.limits;
         this.index = index;
         views = index.views();
@@ -64,10 +68,11 @@ final class Load {
                 <= ConfigTable.share(index.fill().capacity(pool, tier), config.value(Setting.THIN_AMPLE_PPM));
     }
 
-    /** Whether a chunk, after placement, is filled by no more than locality is worth. */
+    /** Whether a chunk, after placement, is filled by no more than locality is worth. Nothing is worth an ailing disk. */
     boolean isModerate(final int chunk) {
         final double filled = space.allocated(chunk, tier) + segmentBytes;
-        return filled / space.capacity(chunk, tier) * 1_000_000 <= config.value(Setting.LOCALITY_LOAD_PPM);
+        return !disks.isAiling(chunk)
+                && filled / space.capacity(chunk, tier) * 1_000_000 <= config.value(Setting.LOCALITY_LOAD_PPM);
     }
 
     /** Whether nothing but what is allocated counts. */

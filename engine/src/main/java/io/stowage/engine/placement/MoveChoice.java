@@ -9,6 +9,7 @@ import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
@@ -27,6 +28,7 @@ public final class MoveChoice {
     private final NodeTable nodes;
     private final ConfigTable config;
     private final ChunkSpaceTable space;
+    private final DiskTable disks;
     private final SpaceLimits limits;
     private final ChunkLoads loads;
     private final TopologyOrder order;
@@ -51,6 +53,7 @@ public final class MoveChoice {
         nodes = tables.nodes;
         config = tables.config;
         space = tables.chunkSpace;
+        disks = tables.disks;
         limits = tables.limits;
         loads = tables.loads;
         order = index.order();
@@ -243,7 +246,7 @@ public final class MoveChoice {
     }
 
     private double fill(final int chunk, final long moreBytes) {
-        final long capacity = space.capacity(chunk, tier);
+        final long capacity = disks.weighed(chunk, space.capacity(chunk, tier));
         return capacity == 0 ? Double.MAX_VALUE : (double) (loads.of(chunk, tier) + moreBytes) / capacity;
     }
 }

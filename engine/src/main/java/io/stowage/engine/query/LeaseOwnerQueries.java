@@ -9,6 +9,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -26,6 +27,7 @@ final class LeaseOwnerQueries {
     private final Replies replies;
     private final ChunkTable chunks;
     private final NodeHealthTable paths;
+    private final DiskTable disks;
     private final LeaseOwnerQueryDecoder query = new LeaseOwnerQueryDecoder();
     private final LeaseOwnerReplyEncoder reply = new LeaseOwnerReplyEncoder();
     private final int[] segments = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
@@ -34,6 +36,7 @@ final class LeaseOwnerQueries {
     LeaseOwnerQueries(final Tables tables, final Replies replies) {
         chunks = tables.chunks;
         paths = tables.nodeHealth;
+        disks = tables.disks;
         this.replies = replies;
     }
 
@@ -90,7 +93,7 @@ final class LeaseOwnerQueries {
             final int other = chunks.node(segments[i]);
             unreached += paths.complainsOf(node, other) || paths.complainsOf(other, node) ? 1 : 0;
         }
-        return (chunks.isHealthy(chunk) ? 0 : AILING)
+        return (chunks.isHealthy(chunk) && !disks.isAiling(chunk) ? 0 : AILING)
                 + (chunks.isolation(chunk) == 0 ? 0 : ISOLATED)
                 + unreached * UNREACHED
                 + Math.min(chunks.slots(chunk), MOST_RUNNING);

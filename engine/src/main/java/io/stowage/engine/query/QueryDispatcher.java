@@ -23,6 +23,7 @@ public final class QueryDispatcher {
     private final ClusterQueries clusterQueries;
     private final TopologyQueries topologyQueries;
     private final ChunkQueries chunkQueries;
+    private final DiskQueries diskQueries;
     private final ExtentManagerQueries extentManagerQueries;
     private final HeadroomQueries headroomQueries;
     private final BalanceQueries balanceQueries;
@@ -37,6 +38,7 @@ public final class QueryDispatcher {
         clusterQueries = new ClusterQueries(tables, replies);
         topologyQueries = new TopologyQueries(tables, replies);
         chunkQueries = new ChunkQueries(tables, replies);
+        diskQueries = new DiskQueries(tables, replies);
         extentManagerQueries = new ExtentManagerQueries(tables, replies);
         final HeadroomMeasure headroom = new HeadroomMeasure(tables, candidates);
         final BalanceTargets targets = new BalanceTargets(tables, candidates);
@@ -79,6 +81,7 @@ public final class QueryDispatcher {
         switch (templateId) {
             case SpaceQueryDecoder.TEMPLATE_ID -> chunkQueries.space(query);
             case ChunksQueryDecoder.TEMPLATE_ID -> chunkQueries.chunks(query);
+            case DisksQueryDecoder.TEMPLATE_ID -> diskQueries.disks(query);
             case NodesQueryDecoder.TEMPLATE_ID -> topologyQueries.nodes(query);
             case EmsQueryDecoder.TEMPLATE_ID -> extentManagerQueries.ems(query);
             case PoolsQueryDecoder.TEMPLATE_ID -> topologyQueries.pools(query);

@@ -18,6 +18,7 @@ import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * One segment to rebuild or move at work: decoded, its destination placed, its sources ranked, encoded. One object for
  * all items.
  *
- * <p>Sources are ranked: those that reach the destination first, then not isolated before isolated, then by fewest running repositions, then by nearness to the
+ * <p>Sources are ranked: those that reach the destination first, then sound before isolated or ailing, then by fewest running repositions, then by nearness to the
  * destination; those that do not keep alive are no sources. Where slots are counted, those without a free one come last and are not read.
  * A replica needs one source, a shard k.
  */
@@ -52,6 +53,7 @@ public final class RepositionItem extends ReservationItem {
     private final NominalSize nominalSize;
     private final Slots slots;
     private final NodeHealthTable paths;
+    private final DiskTable disks;
     private final NodeTable nodes;
     private final DomainTable domains;
     private final ExtentManagerTable ems;
@@ -100,6 +102,7 @@ public final class RepositionItem extends ReservationItem {
         super(tables.chunks, placement, funnel, grant);
         cluster = tables.cluster;
         paths = tables.nodeHealth;
+        disks = tables.disks;
         nodes = tables.nodes;
         domains = tables.domains;
         ems = tables.ems;
@@ -421,7 +424,7 @@ public final class RepositionItem extends ReservationItem {
         final int running = takesSlots ? chunks.slots(chunk) : chunks.runningCommands(chunk);
         return (takesSlots && !isFree(chunk) ? TAKEN : 0)
                 + (isReachable(chunk) ? 0 : UNREACHABLE)
-                + (chunks.isolation(chunk) != 0 ? ISOLATED : 0)
+                + (chunks.isolation(chunk) != 0 || disks.isAiling(chunk) ? ISOLATED : 0)
                 + Math.min(running, ISOLATED / RUNNING - 1) * RUNNING
                 + distance(chunk);
     }

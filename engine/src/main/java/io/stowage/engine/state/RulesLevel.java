@@ -30,6 +30,7 @@ public final class RulesLevel {
      * A shard is not rebuilt from fewer than k others. A silent extent manager's slots come back, and a lowered limit of commands holds at once. No node is isolated that
      * cannot be spared. A rebuilt segment goes to the chunk that it prefers, whatever its load. One silent node is no mass failure.
      * Pools are balanced, and modes follow the load. A move comes after every rebuild, goes to the emptiest chunk, and never lowers the spread unless its chunk leaves.
+     * A chunk with a poor disk or link has a lower weight, and one that fails is emptied.
      */
     public static final int V0_3 = 3;
 

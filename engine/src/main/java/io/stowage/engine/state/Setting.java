@@ -67,7 +67,9 @@ public enum Setting {
     /** Share of its target by which a chunk is off at most when balance ends, parts per million. */
     BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, RulesLevel.V0_3),
     /** The least time before a mode is relaxed again, milliseconds. */
-    MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3);
+    MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3),
+    /** Share of the chunks whose health score may be lowered at once, parts per million. */
+    DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3);
 
     private static final Setting[] BY_CODE = byCode();
 

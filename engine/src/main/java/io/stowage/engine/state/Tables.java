@@ -46,6 +46,7 @@ public final class Tables implements AutoCloseable {
     public final SteeringTable steering;
     public final PlanTable plan;
     public final NodeHealthTable nodeHealth;
+    public final DiskTable disks;
     public final ProbeRings rings;
     public final OpenReportTable openReports;
     public final StagedRowTable stagedRows;
@@ -77,6 +78,7 @@ public final class Tables implements AutoCloseable {
         steering = new SteeringTable(memory);
         plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
+        disks = new DiskTable(memory, limit.chunks());
         rings = new ProbeRings(cluster, nodes);
         openReports = new OpenReportTable(memory, limit.extentManagers());
         stagedRows = new StagedRowTable(memory, limit.stagedRows());
@@ -96,7 +98,8 @@ public final class Tables implements AutoCloseable {
                                 quotas,
                                 extentWidths,
                                 steering,
-                                plan))
+                                plan,
+                                disks))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
@@ -136,6 +139,7 @@ public final class Tables implements AutoCloseable {
         other.takenChanges.trimTo(other.ems.highWater());
         other.slotWaiters.trimTo(other.chunks.highWater());
         other.plan.trimTo(other.chunks.highWater());
+        other.disks.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
         final String tooLow = Stream.of(
                         tooLow("nodes", nodes, other.nodes),
@@ -182,6 +186,7 @@ public final class Tables implements AutoCloseable {
         repositions.rebuildIndex(ems, chunks);
         quotas.rebuildIndex(ems);
         extentWidths.rebuildIndex();
+        disks.rebuildIndex();
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);
         limits.rebuild(chunks);

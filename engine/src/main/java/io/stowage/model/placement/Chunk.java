@@ -10,6 +10,7 @@ import io.stowage.model.space.Space;
  * All that placement may know of a chunk.
  *
  * @param running commands in its last keepalive, plus the repositions assigned to it since.
+ * @param score   of its health, 0 to {@link #SOUND}.
  */
 public record Chunk(
         int id,
@@ -20,7 +21,33 @@ public record Chunk(
         Isolation isolation,
         int running,
         Space capacity,
-        Space performance) {
+        Space performance,
+        int score) {
+    /** The score of a chunk that is well. */
+    public static final int SOUND = 100;
+
+    /** A chunk that is well. */
+    public Chunk(
+            final int id,
+            final int pool,
+            final Place place,
+            final AdminState adminState,
+            final Health health,
+            final Isolation isolation,
+            final int running,
+            final Space capacity,
+            final Space performance) {
+        this(id, pool, place, adminState, health, isolation, running, capacity, performance, SOUND);
+    }
+
+    public boolean isAiling() {
+        return score < SOUND;
+    }
+
+    /** As much of a capacity as counts for the draw and the load. No hard rule reads it. */
+    public long weighed(final long capacityBytes) {
+        return isAiling() ? capacityBytes / SOUND * score : capacityBytes;
+    }
 
     /** Whether its state lets it take new segments. */
     public boolean isReady() {

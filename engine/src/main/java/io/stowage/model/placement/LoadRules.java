@@ -37,11 +37,11 @@ public record LoadRules(Cluster cluster, Request request) {
                 : 0;
     }
 
-    /** Allocated / capacity, in whole MiB; the segment is rounded up, so that it always counts. */
+    /** Allocated / capacity by the health score, in whole MiB; the segment is rounded up, so that it always counts. */
     private double filledShare(final Chunk chunk) {
         final Space space = request.space(chunk);
         final long allocatedMib = space.allocated() / MIB + Math.ceilDiv(request.segmentBytes(), MIB);
-        return (double) allocatedMib / Math.max(1, space.capacity() / MIB);
+        return (double) allocatedMib / Math.max(1, chunk.weighed(space.capacity()) / MIB);
     }
 
     /** Where space is scarce, sparse thin segments that may fill up should not meet on one chunk. */

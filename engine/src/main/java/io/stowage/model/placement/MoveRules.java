@@ -15,10 +15,12 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
         return Stream.of(Level.values()).allMatch(level -> met(chunk, level) <= met(source, level));
     }
 
-    /** Of the chunks that may gain it, those that keep the spread; of these the best by spread; of these the emptiest. */
+    /** Of the chunks that may gain it, those that are well and keep the spread; of these the best by spread; of these the emptiest. */
     public List<Chunk> best(final List<Chunk> gaining, final ToDoubleFunction<Chunk> fill) {
         final List<Chunk> spread = new PreferenceRules(cluster, request, request.existing())
-                .spread(gaining.stream().filter(this::keepsSpread).toList());
+                .spread(gaining.stream()
+                        .filter(chunk -> !chunk.isAiling() && keepsSpread(chunk))
+                        .toList());
         final double least = spread.stream().mapToDouble(fill).min().orElse(0);
         return spread.stream()
                 .filter(chunk -> fill.applyAsDouble(chunk) == least)

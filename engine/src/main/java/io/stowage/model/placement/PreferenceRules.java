@@ -97,11 +97,11 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         return cluster.segmentsIn(placed, level, chunk.domain(level));
     }
 
-    /** Step 4: the preferred chunk gets the first segment, if it is still among the best and not too full. */
+    /** Step 4: the preferred chunk gets the first segment, if it is still among the best, well, and not too full. */
     public boolean mustTakePreferred(final List<Chunk> best) {
         return request.isFirst(placed)
                 && best.stream()
-                        .filter(chunk -> chunk.id() == request.preferredChunk())
+                        .filter(chunk -> chunk.id() == request.preferredChunk() && !chunk.isAiling())
                         .anyMatch(chunk -> staysBelow(ConfigKey.LOCALITY_LOAD_PPM, chunk, request.segmentBytes()));
     }
 

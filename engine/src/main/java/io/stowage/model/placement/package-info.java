@@ -7,7 +7,7 @@
  *   <li>{@link io.stowage.model.placement.HardRules#feasible}: the chunks that may take the segment at all;
  *   <li>{@link io.stowage.model.placement.CriticalHosts#among}: those on hosts that every further extent needs, if there are any;
  *   <li>{@link io.stowage.model.placement.PreferenceRules#candidates}: room, preferred zone, spread, preferred chunk;
- *   <li>{@link io.stowage.model.placement.LoadRules#lighterFirst}: of a few candidates, drawn by their capacity, the less loaded.
+ *   <li>{@link io.stowage.model.placement.LoadRules#lighterFirst}: of a few candidates, drawn by their capacity and health score, the less loaded.
  * </ol>
  *
  * <p>Beside these, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the whole pool, and

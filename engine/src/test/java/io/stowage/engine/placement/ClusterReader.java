@@ -26,6 +26,13 @@ final class ClusterReader {
 
     TwinCluster read() {
         final Map<Integer, Space[]> spaces = spaces();
+        final Map<Integer, Integer> scores = new HashMap<>();
+        wire.query(
+                        new DisksQueryEncoder(),
+                        query -> query.after(0).pageSize(0).onlyAiling(BooleanType.TRUE),
+                        new DisksReplyDecoder())
+                .rows()
+                .forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
         final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
         for (final ChunksReplyDecoder.RowsDecoder row : wire.query(
                         new ChunksQueryEncoder(), query -> query.after(0).pageSize(0), new ChunksReplyDecoder())
@@ -43,7 +50,8 @@ final class ClusterReader {
                             row.isolation(),
                             (int) row.running(),
                             space[0],
-                            space[1]));
+                            space[1],
+                            scores.getOrDefault(id, Chunk.SOUND)));
         }
         return new TwinCluster(settings(), chunks, zones, Map.copyOf(wire.widths));
     }

@@ -32,13 +32,20 @@ class EveryStepTest {
             TwinRequest.replicas(1, 1).of(Purpose.NEW, SpaceClass.of(SpaceClass.CAPACITY, 1, 0));
 
     private int contests;
+    private int ailingDraws;
 
     @Test
     void shouldDrawAmongTheCandidatesAndTakeTheLeastLoaded() {
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
             try (PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, seed).atTheNewestLevel()) {
+                if (seed % 3 == 0) {
+                    wire.tellOfPoorDisks();
+                }
                 OddTopology.build(wire, random);
+                if (seed % 3 == 0) {
+                    wire.judgeDisks();
+                }
                 final ClusterReader reader = new ClusterReader(wire);
                 for (int i = 0; i < REQUESTS; i++) {
                     final TwinCluster before = reader.read();
@@ -57,6 +64,7 @@ class EveryStepTest {
             }
         }
         assertThat(contests).as("draws of unequally loaded chunks").isGreaterThan(TOPOLOGIES);
+        assertThat(ailingDraws).as("draws of ailing chunks").isGreaterThan(TOPOLOGIES / 10);
     }
 
     private void follow(
@@ -83,6 +91,7 @@ class EveryStepTest {
                 assertThat(chosen).as(where).isEqualTo(Collections.min(drawn, byLoad));
                 contests += byLoad.compare(chosen, Collections.max(drawn, byLoad)) < 0 ? 1 : 0;
             }
+            ailingDraws += drawn.stream().anyMatch(Chunk::isAiling) ? 1 : 0;
             placed.add(chosen.id());
         }
     }

@@ -45,6 +45,7 @@ final class PlacementWire implements AutoCloseable {
 
     private final LocalEngine local;
     private final Sender operator = sender(Role.OPERATOR, 0);
+    private boolean hasPoorDisks;
 
     PlacementWire(final Limits limits, final long seed) {
         engine = new Engine(limits);
@@ -62,6 +63,20 @@ final class PlacementWire implements AutoCloseable {
     }
 
     /** By the newest rules, which a new log has to be raised to. */
+    /** From now on, some chunks tell of a fallen link, and some of a failing disk. */
+    void tellOfPoorDisks() {
+        hasPoorDisks = true;
+    }
+
+    /** Lets time pass until their scores are lowered; nobody falls silent meanwhile. */
+    void judgeDisks() {
+        set(ConfigKey.CHUNK_SESSION_TIMEOUT_MS.value(), 3_600_000);
+        set(ConfigKey.DISK_HEALTH_SHARE_PPM.value(), 1_000_000);
+        for (int i = 0; i < 8; i++) {
+            tick(5_000);
+        }
+    }
+
     PlacementWire atTheNewestLevel() {
         return at(RulesLevel.NEWEST);
     }
@@ -136,6 +151,12 @@ final class PlacementWire implements AutoCloseable {
             final int recovers) {
         final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk), fence);
         alive.fields().runningRecovers(recovers).warning(warning ? BooleanType.TRUE : BooleanType.FALSE);
+        if (hasPoorDisks) {
+            alive.fields()
+                    .linkMegabits(chunk % 3 == 0 ? 10_000 : 25_000)
+                    .linkBestMegabits(25_000)
+                    .diskWarnings((short) (chunk % 7 == 1 ? 1 : 0));
+        }
         tiers.forEach((tier, bytes) ->
                 alive.tier(Tier.get(tier.shortValue()), bytes[0]).thinUsedNormal(bytes[1]));
         local.require(local.submit(alive.encodedLength()));

@@ -70,7 +70,8 @@ record TwinCluster(
                         old.isolation(),
                         old.running(),
                         tier == Tier.CAPACITY ? more : old.capacity(),
-                        tier == Tier.CAPACITY ? old.performance() : more));
+                        tier == Tier.CAPACITY ? old.performance() : more,
+                        old.score()));
         return new TwinCluster(settings, changed, zones, widths);
     }
 

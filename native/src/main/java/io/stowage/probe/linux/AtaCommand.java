@@ -91,8 +91,8 @@ public enum AtaCommand {
                 return sense;
             }
             if (header.get(JAVA_BYTE, SgIoLayout.STATUS_OFFSET) != 0) {
-                throw new IOException(
-                        what + ": the disk refuses (sense data " + HexFormat.of().formatHex(sense) + ")");
+                throw new IOException(what + ": the disk refuses (sense data "
+                        + HexFormat.of().formatHex(sense) + ")");
             }
             return sector.toArray(JAVA_BYTE);
         }

@@ -31,6 +31,10 @@ public enum ChunkMetric {
     HEALTH("health", "chunks in each state of health", "health"),
     /** Isolation. */
     ISOLATED("isolated", "chunks that get nothing new, for maintenance or a poor network"),
+    /** Poor disks and links. */
+    AILING("ailing", "chunks with a poor disk or link", "ailment"),
+    /** Health scores. */
+    SCORE_LOST("health_score_lost", "100 less the health score: 0 is well, and at 100 a chunk is emptied"),
     /** Removal. */
     REMOVING("removing", "chunks that are being emptied");
 

@@ -5,6 +5,7 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
@@ -19,6 +20,7 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Figures;
@@ -186,6 +188,12 @@ final class ClusterPage {
                 sums.add(row);
             }
         });
+        for (final DiskRow disk : state.disks(true)) {
+            final Sums sums = sumsOfChunk.get(disk.chunk());
+            if (sums != null) {
+                sums.add(disk);
+            }
+        }
         final Map<ChunkMetric, Metric> metrics = new EnumMap<>(ChunkMetric.class);
         Stream.of(ChunkMetric.values()).forEach(metric -> metrics.put(metric, metric.of(scope)));
         final Map<Key, Labels> own = new HashMap<>();
@@ -217,6 +225,7 @@ final class ClusterPage {
         void add(final ChunksReplyDecoder.RowsDecoder row) {
             HEALTHS.forEach((health, key) -> add(key, row.health() == health ? 1 : 0));
             add(ChunkMetric.ISOLATED, row.isolation() == Isolation.NONE ? 0 : 1);
+            add(ChunkMetric.SCORE_LOST, 0);
             add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
             add(ChunkMetric.SLOTS, row.slots());
             add(ChunkMetric.READS, row.readIops());
@@ -224,6 +233,11 @@ final class ClusterPage {
             add(ChunkMetric.READ_BYTES, row.readBytesPerSecond());
             add(ChunkMetric.WRITTEN_BYTES, row.writeBytesPerSecond());
             add(ChunkMetric.RUNNING, row.running());
+        }
+
+        void add(final DiskRow disk) {
+            add(ChunkMetric.AILING, 1, lower(disk.ailment()));
+            add(ChunkMetric.SCORE_LOST, DiskTable.SOUND - disk.score());
         }
 
         void add(final SpaceRow row) {

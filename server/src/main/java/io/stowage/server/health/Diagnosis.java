@@ -58,6 +58,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
             addChunks(findings, seen);
+            DiskFindings.add(findings, seen);
             IdleFindings.add(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);

@@ -129,6 +129,26 @@ public enum HealthCode {
             "Chunks report an error of their own: a disk or the daemon itself.",
             "look at the log of the storage daemon, and at the disk; 'stowage chunk replace CHUNK' if that fails",
             Level.WARN),
+    /** Disks that say that they fail. */
+    DISK_FAILING(
+            "Disks say that they fail (SMART). Their chunks get new data only where no other can take it, and balance moves off what the others have room for.",
+            "'stowage chunk replace CHUNK'",
+            Level.WARN),
+    /** Disks that are slow beside their like. */
+    DISK_SLOW(
+            "Disks take at least four times as long for a read as others of their model that are as busy. They get less new data; one that stays very slow is emptied.",
+            "see to its cable, its controller and the kernel's log; it gets its share back by itself. Else 'stowage chunk replace CHUNK'",
+            Level.WARN),
+    /** Disks that may fail. */
+    DISK_DOUBTFUL(
+            "Disks have new media errors, a temperature out of range, or have used up their rated endurance. They count with half of their capacity.",
+            "cool it if it is hot; else have a spare ready, and 'stowage chunk replace CHUNK'",
+            Level.WARN),
+    /** Links that have fallen. */
+    LINK_SLOW(
+            "The links of nodes have less than half of the best speed that they had. Their chunks get less new data.",
+            "see to card, cable and switch port; 'stowage probe' on the node shows the link. If it shall stay so, restart the agent",
+            Level.WARN),
     /** Chunks with a poor network. */
     CHUNK_ISOLATED(
             "Chunks get nothing new, for their network is poor, or because somebody isolated them.",

@@ -4,6 +4,7 @@ import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.ObstacleRow;
@@ -36,6 +37,7 @@ import java.util.Optional;
  * @param usable       extents that still fit into each tier of each pool.
  * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
+ * @param ailing       chunks with a poor disk or link.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
 public record Observation(
@@ -55,6 +57,7 @@ public record Observation(
         List<UsableRoomRow> usable,
         List<ThinRoom> thin,
         Moves moves,
+        List<DiskRow> ailing,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
     public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
@@ -67,9 +70,11 @@ public record Observation(
         final List<ConfigRow> config = state.config();
         final ExtentSize extent = ExtentSize.of(config);
         final Moves moves = Moves.of(state, status, config);
+        final List<DiskRow> ailing = state.disks(true);
         final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
+                && ailing.isEmpty()
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
                 && status.removing() == 0
                 && moves.blocked().isEmpty()
@@ -94,6 +99,7 @@ public record Observation(
                 state.usableRoom(),
                 ThinRoom.of(state, headroom, losses, config),
                 moves,
+                ailing,
                 fleet);
     }
 
@@ -154,6 +160,7 @@ public record Observation(
                         usable,
                         thin,
                         moves,
+                        ailing,
                         Fleet.of(state));
     }
 }

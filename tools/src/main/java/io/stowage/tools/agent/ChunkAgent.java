@@ -50,6 +50,7 @@ final class ChunkAgent implements AutoCloseable {
     private final NodePlan plan;
     private final List<Supplier<SessionContext>> ways;
     private final ChunkDisks disks;
+    private final DiskMeters diskMeters;
     /** None while the disk is not there. */
     private @Nullable ChunkClient client;
 
@@ -63,6 +64,7 @@ final class ChunkAgent implements AutoCloseable {
     private long impatientNs;
     private final Function<ChunkSite, Reading<SiteMeter.Measured>> meter;
     private final Consumer<ChunkSite> onChange;
+    private final Consumer<ChunkMeasurement> link;
     private final DiskActivity activity = new DiskActivity();
     private @Nullable PathWatch paths;
     private ChunkSite site;
@@ -88,11 +90,15 @@ final class ChunkAgent implements AutoCloseable {
             final List<Supplier<SessionContext>> ways,
             final Function<ChunkSite, Reading<SiteMeter.Measured>> meter,
             final Consumer<ChunkSite> onChange,
-            final ChunkDisks disks) {
+            final ChunkDisks disks,
+            final DiskMeters diskMeters,
+            final Consumer<ChunkMeasurement> link) {
         this.site = site;
         this.meter = meter;
         this.onChange = onChange;
         this.disks = disks;
+        this.diskMeters = diskMeters;
+        this.link = link;
         this.plan = plan;
         this.ways = ways;
         lookNs = System.nanoTime();
@@ -125,6 +131,9 @@ final class ChunkAgent implements AutoCloseable {
             open.close();
             client = null;
             ackCount = 0;
+            if (fileSystem != null) {
+                diskMeters.forget(fileSystem);
+            }
             return 1;
         }
         if (isRemoved && System.nanoTime() - lookNs >= 0) {
@@ -307,6 +316,8 @@ final class ChunkAgent implements AutoCloseable {
                                 activity.writesPerSecond(),
                                 activity.readBytesPerSecond(),
                                 activity.writtenBytesPerSecond());
+                diskMeters.tell(measurement, site, measured.fileSystem());
+                link.accept(measurement);
                 trouble("");
             }
             case Reading.Unavailable<SiteMeter.Measured>(String reason) -> {

@@ -13,6 +13,11 @@ final class DiskActivity {
     private static final int WRITTEN_SECTORS = 6;
     private static final double NS_PER_SECOND = 1e9;
 
+    /** A second. Up to these a disk counts as idle: the agent's own reads, or a log, are no load. */
+    private static final long FEW_REQUESTS = 8;
+
+    private static final long FEW_SECTORS = 512;
+
     private long[] counters = new long[0];
     private long lookedNs;
     private long[] perSecond = new long[WRITTEN_SECTORS + 1];
@@ -30,11 +35,20 @@ final class DiskActivity {
         if (counters.length == current.length && nowNs > lookedNs) {
             final double seconds = (nowNs - lookedNs) / NS_PER_SECOND;
             for (int i = 0; i <= WRITTEN_SECTORS; i++) {
-                perSecond[i] = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
+                final long rate = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
+                perSecond[i] = steadied(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
             }
         }
         counters = current;
         lookedNs = nowNs;
+    }
+
+    /** The rate that was told before, while the new one is within a quarter of it: each change makes a keepalive an entry of the server's log. */
+    static long steadied(final long told, final long rate, final long few) {
+        if (rate <= few) {
+            return 0;
+        }
+        return 4 * Math.abs(rate - told) <= told ? told : rate;
     }
 
     long readsPerSecond() {

@@ -5,12 +5,14 @@ package io.stowage.tools.agent;
  * is what it is there for.
  */
 final class LinkSpeed {
+    private long current;
     private long fastest;
     private boolean isSlow;
 
     /** Takes a reading in bits a second, 0 where there is none; gives whether the verdict changed. */
     boolean read(final long speed) {
         final boolean wasSlow = isSlow;
+        current = speed;
         fastest = Math.max(fastest, speed);
         isSlow = speed > 0 && 2 * speed < fastest;
         return isSlow != wasSlow;
@@ -18,6 +20,10 @@ final class LinkSpeed {
 
     boolean isSlow() {
         return isSlow;
+    }
+
+    long current() {
+        return current;
     }
 
     long fastest() {

@@ -1,6 +1,7 @@
 package io.stowage.tools.agent;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.codecs.Role;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.NodeProbe;
@@ -35,6 +36,7 @@ final class NodeAgent implements AutoCloseable {
     private final NodePlan plan;
     private final ServerConnection connection;
     private final ChunkDisks disks;
+    private final DiskMeters diskMeters = new DiskMeters();
     private AgentState state;
     private @Nullable ChunkAgent speaker;
     private boolean isCutOff;
@@ -75,7 +77,7 @@ final class NodeAgent implements AutoCloseable {
                 .<Supplier<SessionContext>>map(channel ->
                         () -> connection.newSession(Role.CHUNK).channel(channel).incarnation(state.incarnation()))
                 .toList();
-        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks);
+        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
     }
 
     /** One step: how much was done. */
@@ -205,7 +207,14 @@ final class NodeAgent implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(chunks);
+        diskMeters.close();
         CloseHelper.quietClose(paths);
+    }
+
+    private void tellLink(final ChunkMeasurement measurement) {
+        if (paths != null) {
+            paths.tellLink(measurement);
+        }
     }
 
     private Reading<SiteMeter.Measured> measure(final ChunkSite site) {

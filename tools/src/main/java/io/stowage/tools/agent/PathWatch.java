@@ -155,6 +155,11 @@ final class PathWatch implements AutoCloseable {
         }
     }
 
+    /** Tells the speed of the link, which the chunk that speaks for the node has measured. */
+    void tellLink(final ChunkMeasurement measurement) {
+        measurement.link(link.current() / 1_000_000, link.fastest() / 1_000_000);
+    }
+
     /** Whether the card with the data IP, or one below it, has become too slow. */
     private boolean isLinkSlow() {
         final long nowNs = System.nanoTime();

@@ -162,11 +162,13 @@ final class ChunkLists {
             final Map<String, @Nullable Object> json = json(found, null, fleet, loads);
             json.put("space", spaceRows.stream().map(Rows::space).toList());
             json.put("removal", removal.json());
+            final DiskLines health = DiskLines.of(operator, fleet, each -> each == chunk);
+            json.put("diskHealth", health.json());
             final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
             return Page.of(
                     json,
                     look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nRemoval: "
-                            + removal.text());
+                            + removal.text() + health.text());
         }
     }
 

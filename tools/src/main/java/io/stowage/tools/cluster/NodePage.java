@@ -47,6 +47,8 @@ final class NodePage {
                 chunks.stream().mapToLong(ChunkRow::lastKeepAliveMs).max().orElse(0);
         json.put("lastKeepAlive", heardMs);
         json.put("disks", disks.json());
+        final DiskLines health = DiskLines.of(operator, fleet, chunk -> fleet.nodeOf(chunk) == node.node());
+        json.put("diskHealth", health.json());
 
         final List<String> lines = new ArrayList<>();
         lines.add(
@@ -68,7 +70,7 @@ final class NodePage {
         if (chunks.stream().anyMatch(chunk -> chunk.performanceBytes() > 0)) {
             lines.add("perform.  " + room(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
         }
-        return Page.of(json, look -> String.join("\n", lines) + "\n\n" + disks.text(look));
+        return Page.of(json, look -> String.join("\n", lines) + "\n\n" + disks.text(look) + health.text());
     }
 
     private static String room(

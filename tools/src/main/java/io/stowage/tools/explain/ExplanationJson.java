@@ -180,6 +180,7 @@ final class ExplanationJson {
                 "capacityBytes", c.place().capacityBytes(),
                 "allocatedBytes", c.place().allocatedBytes(),
                 "prioritizedShare", c.prioritizedShare(),
+                "healthScore", c.place().score(),
                 "load", c.load(),
                 "roomBytes", c.roomBytes(),
                 "running", c.running());

@@ -9,10 +9,12 @@ import io.stowage.engine.explain.Explanation.Candidate;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Step;
 import io.stowage.engine.placement.PlacementTrace;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Why a segment stands where it stands, in the order in which the preferences decide. */
 final class PickWords {
@@ -48,7 +50,20 @@ final class PickWords {
         parts.add(level(segment, step, isFirst && asked.existing().isEmpty()));
         parts.add(group(explanation, step));
         parts.add(load(explanation, asked, segment, step));
+        parts.addAll(ailing(segment));
         return String.join("; ", parts);
+    }
+
+    /** Why a load is higher than the fill, and why a chunk is seldom drawn. */
+    private static List<String> ailing(final Segment segment) {
+        return Stream.of(Stream.ofNullable(segment.chosen()), segment.drawn().stream(), segment.others().stream())
+                .flatMap(candidates -> candidates)
+                .map(Candidate::place)
+                .filter(place -> place.score() < DiskTable.SOUND)
+                .map(place -> "chunk " + place.chunk() + " is ailing, and counts with " + place.score()
+                        + " % of its capacity")
+                .distinct()
+                .toList();
     }
 
     private static String level(final Segment segment, final Step step, final boolean isFirst) {

@@ -80,6 +80,7 @@ class DiagnosisTest {
                     List.of(),
                     List.of(),
                     Moves.NONE,
+                    List.of(),
                     fleet));
         }
     }

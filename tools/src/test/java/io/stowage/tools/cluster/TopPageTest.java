@@ -48,6 +48,7 @@ class TopPageTest {
                     List.of(),
                     List.of(),
                     Moves.NONE,
+                    List.of(),
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),

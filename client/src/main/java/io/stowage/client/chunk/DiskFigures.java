@@ -1,0 +1,41 @@
+package io.stowage.client.chunk;
+
+import io.stowage.codecs.KeepAliveEncoder;
+
+/** The part of a {@link ChunkMeasurement} that is about disk and link. A figure that is too large for its field is sent as the largest. */
+final class DiskFigures {
+    static final int ALL_PERCENT = 100;
+
+    String name = "";
+    int model;
+    long latencyMicros;
+    int warnings;
+    int sparePercent = ALL_PERCENT;
+    int wearPercent;
+    long mediaErrors;
+    int kelvin;
+    long linkMegabits;
+    long linkBestMegabits;
+
+    /** Into a keepalive whose fields are zero. */
+    void writeTo(final KeepAliveEncoder keepAlive) {
+        keepAlive
+                .diskModel(Integer.toUnsignedLong(model))
+                .diskLatencyMicros(figure(latencyMicros))
+                .diskMediaErrors(figure(mediaErrors))
+                .linkMegabits(figure(linkMegabits))
+                .linkBestMegabits(figure(linkBestMegabits))
+                .diskKelvin(Math.clamp(kelvin, 0, KeepAliveEncoder.diskKelvinMaxValue()))
+                .diskWarnings((short) (warnings & 0xFF))
+                .diskSpareUsedPercent((short) (ALL_PERCENT - Math.clamp(sparePercent, 0, ALL_PERCENT)))
+                .diskWearPercent((short) Math.clamp(wearPercent, 0, KeepAliveEncoder.diskWearPercentMaxValue()));
+        for (int i = 0; i < Math.min(name.length(), KeepAliveEncoder.diskNameLength()); i++) {
+            final char letter = name.charAt(i);
+            keepAlive.diskName(i, (byte) (letter <= Byte.MAX_VALUE ? letter : '?'));
+        }
+    }
+
+    private static long figure(final long value) {
+        return Math.clamp(value, 0, Integer.MAX_VALUE);
+    }
+}

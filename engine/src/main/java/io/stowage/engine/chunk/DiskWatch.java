@@ -1,0 +1,120 @@
+package io.stowage.engine.chunk;
+
+import static io.stowage.engine.state.DiskTable.SOUND;
+
+import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.DiskTable.Field;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SteeringTable;
+import io.stowage.engine.state.Tables;
+import java.util.Arrays;
+
+/**
+ * Keeps the health score of each chunk: {@link DiskVerdict} says what it deserves, and a budget how many get that. A common cause, such as a heat wave or an ageing fleet,
+ * would else move the load to the few that are left. The worst come first; of equals, those that have a lowered score already, so that nobody takes turns.
+ */
+public final class DiskWatch {
+    private static final int PERIOD_MS = 10_000;
+
+    static final int PERIODS_PER_DAY = 86_400_000 / PERIOD_MS;
+
+    private static final int RANKS = 6;
+
+    private final ConfigTable config;
+    private final ChunkTable chunks;
+    private final DiskTable disks;
+    private final SteeringTable steering;
+    private final CandidateIndex candidates;
+    private final LikeDisks like;
+    private final DiskVerdict verdict;
+
+    /** By rank: first how many deserve a lower score, then how many still get it. */
+    private final int[] places = new int[RANKS];
+
+    public DiskWatch(final Tables tables, final CandidateIndex candidates) {
+        config = tables.config;
+        chunks = tables.chunks;
+        disks = tables.disks;
+        steering = tables.steering;
+        this.candidates = candidates;
+        like = new LikeDisks(tables);
+        verdict = new DiskVerdict(disks);
+    }
+
+    /** A tick, from level 3 of the rules on; at the end of each period the chunks are judged. */
+    public void onTick(final long nowMs, final long lastMs) {
+        if (disks.highWater() > 0 && nowMs / PERIOD_MS != lastMs / PERIOD_MS) {
+            compare();
+            judge();
+            if (shareBudget() || disks.isAnyAiling()) {
+                enforce();
+            }
+        }
+    }
+
+    private void compare() {
+        like.clear();
+        for (int chunk = 0; chunk < disks.highWater(); chunk++) {
+            if (speaks(chunk)) {
+                like.add(chunk);
+            }
+        }
+        like.close();
+    }
+
+    /** A silent chunk keeps its score, for it tells nothing new. A lost one takes no place in the budget. */
+    private void judge() {
+        Arrays.fill(places, 0);
+        for (int chunk = 0; chunk < disks.highWater(); chunk++) {
+            if (speaks(chunk)) {
+                verdict.judge(chunk, like.peersMicros(chunk));
+            } else if (chunks.health(chunk) == Health.LOST.value()) {
+                verdict.acquit(chunk);
+            }
+            if (disks.get(chunk, Field.DESERVED_PENALTY) != 0) {
+                places[rankOf(chunk)]++;
+            }
+        }
+    }
+
+    /** Whether any place was given. */
+    private boolean shareBudget() {
+        final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);
+        final long budget = ppm == 0 ? 0 : Math.max(1, ConfigTable.share(chunks.count(), ppm));
+        long left = budget;
+        for (int rank = 0; rank < RANKS; rank++) {
+            places[rank] = (int) Math.min(places[rank], left);
+            left -= places[rank];
+        }
+        return left < budget;
+    }
+
+    private void enforce() {
+        for (int chunk = 0; chunk < disks.highWater(); chunk++) {
+            final int deserved = disks.get(chunk, Field.DESERVED_PENALTY);
+            final int penalty = deserved != 0 && places[rankOf(chunk)]-- > 0 ? deserved : 0;
+            final int before = disks.get(chunk, Field.PENALTY);
+            if (penalty != before) {
+                disks.set(chunk, Field.PENALTY, penalty);
+                candidates.chunkChanged(chunk);
+                if (penalty == SOUND || before == SOUND) {
+                    steering.set(SteeringTable.Field.IS_DUE, true);
+                }
+            }
+        }
+    }
+
+    private int rankOf(final int chunk) {
+        final int score = SOUND - disks.get(chunk, Field.DESERVED_PENALTY);
+        final int gravity = score == 0 ? 0 : score < DiskVerdict.DOUBTFUL ? 1 : 2;
+        return 2 * gravity + (disks.isAiling(chunk) ? 0 : 1);
+    }
+
+    private boolean speaks(final int chunk) {
+        return chunks.isHealthy(chunk) || chunks.health(chunk) == Health.WARNING.value();
+    }
+}

@@ -1,0 +1,76 @@
+package io.stowage.engine.query;
+
+import io.stowage.codecs.Ailment;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.DisksQueryDecoder;
+import io.stowage.codecs.DisksReplyEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.DiskTable.Field;
+import io.stowage.engine.state.Tables;
+import java.util.function.IntPredicate;
+
+/** What chunks tell of their disks, and their health scores. Below level 3 of the rules there is nothing. */
+final class DiskQueries {
+    private final Replies replies;
+    private final ChunkTable chunks;
+    private final DiskTable disks;
+    private final IntPredicate isAiling;
+    private final IntPredicate isKnown;
+    private final Page page = new Page();
+    private final DisksQueryDecoder query = new DisksQueryDecoder();
+    private final DisksReplyEncoder reply = new DisksReplyEncoder();
+
+    DiskQueries(final Tables tables, final Replies replies) {
+        this.replies = replies;
+        chunks = tables.chunks;
+        disks = tables.disks;
+        isAiling = chunk -> disks.get(chunk, Field.DESERVED_PENALTY) != 0;
+        isKnown = isAiling.or(chunk -> disks.get(chunk, Field.IS_TOLD) != 0);
+    }
+
+    void disks(final CommandContext command) {
+        query.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final IntPredicate isWanted = query.onlyAiling() == BooleanType.TRUE ? isAiling : isKnown;
+        page.lay(
+                query.after(),
+                query.pageSize(),
+                DisksReplyEncoder.RowsEncoder.sbeBlockLength(),
+                disks.highWater(),
+                isWanted);
+        reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
+        final DisksReplyEncoder.RowsEncoder rows = reply.next(page.next()).rowsCount(page.count());
+        for (int chunk = page.first(), left = page.count(); left > 0; chunk++) {
+            if (isWanted.test(chunk)) {
+                encode(rows.next(), chunk);
+                left--;
+            }
+        }
+        replies.send(command, reply.encodedLength());
+    }
+
+    private void encode(final DisksReplyEncoder.RowsEncoder row, final int chunk) {
+        row.chunk(chunks.id(chunk))
+                .peersLatencyMicros(disks.get(chunk, Field.PEERS_LATENCY_MICROS))
+                .diskLatencyMicros(disks.get(chunk, Field.LATENCY_MICROS))
+                .diskModel(disks.get(chunk, Field.MODEL))
+                .diskMediaErrors(disks.get(chunk, Field.MEDIA_ERRORS))
+                .linkMegabits(disks.get(chunk, Field.LINK_MEGABITS))
+                .linkBestMegabits(disks.get(chunk, Field.LINK_BEST_MEGABITS))
+                .diskKelvin(disks.get(chunk, Field.KELVIN))
+                .diskWarnings((short) disks.get(chunk, Field.WARNINGS))
+                .diskSpareUsedPercent((short) disks.get(chunk, Field.SPARE_USED_PERCENT))
+                .diskWearPercent((short) disks.get(chunk, Field.WEAR_PERCENT))
+                .score((short) disks.score(chunk))
+                .deservedScore((short) (DiskTable.SOUND - disks.get(chunk, Field.DESERVED_PENALTY)))
+                .ailment(Ailment.get((short) disks.get(chunk, Field.AILMENT)));
+        for (int i = 0; i < DiskTable.NAME_LENGTH; i++) {
+            row.diskName(i, disks.name(chunk, i));
+        }
+    }
+}

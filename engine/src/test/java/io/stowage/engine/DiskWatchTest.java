@@ -1,0 +1,353 @@
+package io.stowage.engine;
+
+import static io.stowage.engine.EngineFixture.EXTENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.Ailment;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DisksQueryEncoder;
+import io.stowage.codecs.DisksReplyDecoder;
+import io.stowage.codecs.KeepAliveEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.table.RowTable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Who gets a lower health score, what comes of it, and when it is whole again. Each chunk is a node, and holds 100 segments at most. */
+class DiskWatchTest {
+    private static final int FAST = 500;
+    private static final short SPARE_LOW = 1;
+
+    private final MoveFixture fixture = new MoveFixture();
+
+    @AfterEach
+    void verifyAndClose() {
+        fixture.close();
+    }
+
+    @Test
+    void shouldGiveASlowDiskLittleNewDataUntilItIsMended() {
+        fleet(10, 0);
+        takes(4, 10 * FAST);
+        periods(2);
+        assertThat(scores()).isEmpty();
+
+        periods(1);
+        assertThat(scores()).isEqualTo(Map.of(4, 10));
+        assertThat(ailmentOf(4)).isEqualTo(Ailment.SLOW);
+        assertThat(Collections.frequency(place(100), 4)).as("of 300, a fair 30").isLessThan(6);
+
+        takes(4, FAST);
+        periods(5);
+        assertThat(scores()).containsOnlyKeys(4);
+        periods(1);
+        assertThat(scores()).isEmpty();
+        assertThat(Collections.frequency(place(100), 4)).isGreaterThan(30);
+    }
+
+    @Test
+    void shouldNotBlameADiskForItsLoadNorForItsModel() {
+        fleet(10, 0);
+        tell(1, disk -> disk.diskLatencyMicros(40 * FAST).writeIops(5_000));
+        tell(2, disk -> disk.diskLatencyMicros(40 * FAST).writeBytesPerSecond(500 << 20));
+        tell(3, disk -> disk.diskLatencyMicros(40 * FAST).diskModel(2));
+        periods(10);
+        assertThat(scores()).isEmpty();
+
+        IntStream.of(4, 5, 6, 7)
+                .forEach(chunk ->
+                        tell(chunk, disk -> disk.diskLatencyMicros(FAST).readIops(6_000)));
+        periods(3);
+        assertThat(scores()).as("others do as much, and are fast").containsOnlyKeys(1, 2);
+    }
+
+    @Test
+    void shouldSayNothingOfFewDisksNorOfAllAtOnce() {
+        fleet(3, 0);
+        takes(1, 100 * FAST);
+        periods(10);
+        assertThat(scores()).isEmpty();
+
+        fixture.chunks(0, "r", "r", "r");
+        IntStream.rangeClosed(1, 6).forEach(chunk -> takes(chunk, 100 * FAST));
+        periods(10);
+        assertThat(scores()).isEmpty();
+    }
+
+    @Test
+    void shouldIgnoreSpikesAndTrustARelapsingDiskLater() {
+        fleet(10, 0);
+        for (int i = 0; i < 10; i++) {
+            takes(1, 20 * FAST);
+            periods(2);
+            takes(1, FAST);
+            periods(1);
+            assertThat(scores()).isEmpty();
+        }
+
+        for (final int goodPeriods : new int[] {6, 12, 24}) {
+            takes(1, 20 * FAST);
+            periods(3);
+            takes(1, 3 * FAST);
+            periods(30);
+            takes(1, FAST);
+            periods(goodPeriods - 1);
+            assertThat(scores()).containsOnlyKeys(1);
+            periods(1);
+            assertThat(scores()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldWeighWhatDisksAndLinksSayOfThemselves() {
+        fleet(30, 0);
+        tell(1, disk -> disk.linkMegabits(1_000).linkBestMegabits(25_000));
+        tell(2, disk -> disk.linkMegabits(25_000).linkBestMegabits(50_000));
+        tell(3, disk -> disk.diskWarnings((short) 2));
+        tell(4, disk -> disk.diskWearPercent((short) 100));
+        tell(5, disk -> disk.diskKelvin(300).diskMediaErrors(7));
+        periods(3);
+        assertThat(scores()).isEqualTo(Map.of(1, 4, 3, 50, 4, 50));
+
+        tell(5, disk -> disk.diskKelvin(300).diskMediaErrors(8));
+        periods(3);
+        assertThat(IntStream.of(1, 3, 4, 5).mapToObj(this::ailmentOf))
+                .containsExactly(Ailment.LINK, Ailment.TEMPERATURE, Ailment.WORN, Ailment.MEDIA_ERRORS);
+    }
+
+    @Test
+    void shouldKeepTheBudgetForTheWorstAndLowerNothingWhenSwitchedOff() {
+        fleet(10, 0);
+        IntStream.rangeClosed(5, 9).forEach(chunk -> tell(chunk, disk -> disk.diskWearPercent((short) 120)));
+        periods(3);
+        assertThat(scores()).isEqualTo(Map.of(5, 50, 6, 50, 7, 100, 8, 100, 9, 100));
+
+        tell(1, disk -> disk.diskWearPercent((short) 120));
+        fails(10);
+        periods(3);
+        assertThat(scores()).containsAllEntriesOf(Map.of(10, 0, 5, 50, 6, 100, 1, 100));
+
+        fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 0);
+        periods(1);
+        assertThat(scores().values()).hasSize(7).containsOnly(100);
+    }
+
+    @Test
+    void shouldEmptyAFailingDiskToItsLastSegmentAndMoveNothingToASlowOne() {
+        fleet(10, 20);
+        fixture.held.put(2, 0);
+        fixture.report();
+        fails(1);
+        takes(2, 10 * FAST);
+        periods(3);
+
+        for (int plan = 0; plan < 5; plan++) {
+            for (long left = fixture.period().getOrDefault(1, 0L); left > 0; left--) {
+                final MoveFixture.Answer answer = fixture.balance(1);
+                if (answer.result() == ResultCode.OK) {
+                    fixture.moved(1, answer.destination());
+                }
+            }
+            fixture.report();
+        }
+
+        assertThat(fixture.held).containsEntry(1, 0).containsEntry(2, 0);
+        assertThat(fixture.pool().state()).isEqualTo(BalanceState.EVEN);
+    }
+
+    @Test
+    void shouldEmptyASlowDiskOnlyAfterTenVerySlowMinutes() {
+        fleet(10, 20);
+        takes(1, 20 * FAST);
+        periods(59);
+        assertThat(fixture.targets()).containsOnly(20.0);
+
+        periods(1);
+        assertThat(fixture.targets().getFirst()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 30", "5, 30", "5, 70", "10, 60", "10, 85"})
+    void shouldGrantAsMuchAsWithSoundDisks(final int chunks, final int segments) {
+        final int withSoundDisks;
+        try (MoveFixture sound = new MoveFixture()) {
+            IntStream.range(0, chunks).forEach(i -> sound.chunks(segments, "r"));
+            sound.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
+            sound.report();
+            withSoundDisks = fill(sound);
+        }
+        fleet(chunks, segments);
+        fixture.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
+        fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 1_000_000);
+        fails(1);
+        takes(2, 100 * FAST);
+        periods(3);
+        for (int plan = 0; plan < 3; plan++) {
+            fixture.period();
+            for (MoveFixture.Answer answer = fixture.balance(1);
+                    answer.result() == ResultCode.OK;
+                    answer = fixture.balance(1)) {
+                fixture.moved(1, answer.destination());
+            }
+            fixture.report();
+        }
+
+        assertThat(scores()).containsEntry(1, 0);
+        assertThat(fill(fixture)).isEqualTo(withSoundDisks);
+    }
+
+    @Test
+    void shouldKeepAFlickeringReadingOutOfTheLog() {
+        fleet(1, 0);
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(9 * FAST)))
+                .as("once a period")
+                .isTrue();
+        periods(1);
+
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(2 * FAST))).isTrue();
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(20))).isTrue();
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(3 * FAST))).isFalse();
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST).diskWarnings(SPARE_LOW)))
+                .isFalse();
+    }
+
+    @Test
+    void shouldKeepScoresInASnapshotAndForgetThoseOfALostChunk() {
+        fleet(5, 0);
+        fails(3);
+        periods(3);
+        final ExpandableArrayBuffer saved = new ExpandableArrayBuffer();
+        final int[] length = {0};
+        fixture.engine.snapshot((bytes, offset, count) -> {
+            saved.putBytes(length[0], bytes, offset, count);
+            length[0] += count;
+        });
+
+        try (MoveFixture loaded = new MoveFixture()) {
+            loaded.local.load(new UnsafeBuffer(saved, 0, length[0]));
+            assertThat(loaded.engine.stateHash()).isEqualTo(fixture.engine.stateHash());
+            loaded.reserve(MoveFixture.EM, 100, Provision.THICK, 3, 50);
+            assertThat(loaded.grantedChunks()).isEqualTo(place(50)).doesNotContain(3);
+        }
+
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 1_000);
+        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
+        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
+        periods(2);
+        assertThat(scores()).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveTheStateOfLevelTwoAsItIs() {
+        assertThat(hashAtLevelTwo(SPARE_LOW)).isEqualTo(hashAtLevelTwo((short) 0));
+    }
+
+    private static long hashAtLevelTwo(final short warnings) {
+        try (EngineFixture old = new EngineFixture(RulesLevel.V0_2)) {
+            old.healthyChunk(1, 100 * EXTENT);
+            old.local.submit(keepAlive(old, 1, disk -> disk.diskWarnings(warnings)));
+            old.local.raiseLevel(RulesLevel.V0_3);
+            return old.engine.stateHash();
+        }
+    }
+
+    private void fleet(final int chunks, final int segments) {
+        for (int chunk = 1; chunk <= chunks; chunk++) {
+            fixture.chunks(segments, "r");
+            takes(chunk, FAST);
+        }
+        fixture.report();
+        if (chunks > 1) {
+            periods(1);
+        }
+    }
+
+    private void takes(final int chunk, final int micros) {
+        tell(chunk, disk -> disk.diskLatencyMicros(micros));
+    }
+
+    private void fails(final int chunk) {
+        tell(chunk, disk -> disk.diskWarnings(SPARE_LOW));
+    }
+
+    private void tell(final int chunk, final Consumer<KeepAliveEncoder> disk) {
+        fixture.local.require(fixture.local.submit(keepAlive(fixture, chunk, disk)));
+    }
+
+    private static int keepAlive(final EngineFixture to, final int chunk, final Consumer<KeepAliveEncoder> disk) {
+        final KeepAliveWriter alive = to.local.keepAlive(new Sender(Role.CHUNK, chunk, 1, to.sessionId), -1);
+        disk.accept(alive.fields());
+        alive.tier(Tier.CAPACITY, 100 * EXTENT);
+        return alive.encodedLength();
+    }
+
+    private boolean isQuiet(final Consumer<KeepAliveEncoder> disk) {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive(fixture, 1, disk);
+        final DirectBuffer frame = fixture.local.buffer();
+        return fixture.engine.answerQuietly(fixture.sessionId, frame, 0, length, fixture.local) != RowTable.NONE;
+    }
+
+    private void periods(final int count) {
+        for (int i = 0; i < 2 * count; i++) {
+            fixture.tick(5_000);
+        }
+    }
+
+    private List<Integer> place(final int extents) {
+        fixture.local.require(fixture.reserve(MoveFixture.EM, 100, Provision.THICK, 3, extents));
+        return fixture.grantedChunks();
+    }
+
+    /** Extents that are granted, one at a time, until the first refusal. */
+    private static int fill(final MoveFixture cluster) {
+        int granted = 0;
+        while (cluster.reserve(MoveFixture.EM, 100, Provision.THICK, 3, 1) == ResultCode.OK) {
+            granted++;
+        }
+        return granted;
+    }
+
+    /** In force, of the chunks that deserve a lower one. */
+    private Map<Integer, Integer> scores() {
+        final Map<Integer, Integer> scores = new TreeMap<>();
+        ailing().forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
+        return scores;
+    }
+
+    private Ailment ailmentOf(final int chunk) {
+        for (final DisksReplyDecoder.RowsDecoder row : ailing()) {
+            if (row.chunk() == chunk) {
+                return row.ailment();
+            }
+        }
+        return Ailment.NONE;
+    }
+
+    private DisksReplyDecoder.RowsDecoder ailing() {
+        fixture.local.submit(fixture.local
+                .begin(new DisksQueryEncoder(), fixture.operator())
+                .onlyAiling(BooleanType.TRUE)
+                .encodedLength());
+        return fixture.local.reply(new DisksReplyDecoder()).rows();
+    }
+}
