@@ -123,3 +123,20 @@ tests:
             exp_annotations:
               summary: Pool default has been uneven on its capacity tier for three days, and balance is paused
               action: "Run: stowage rebalance preview, and then: stowage rebalance resume"
+
+  - name: A disk fails
+    interval: 1m
+    input_series:
+      - series: 'stowage_rack_ailing{zone="z1",rack="r1",pool="default",ailment="failing"}'
+        values: "1x20"
+    alert_rule_test:
+      - alertname: StowageDisksAiling
+        eval_time: 5m
+        exp_alerts: []
+      - alertname: StowageDisksAiling
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, zone: z1, rack: r1, ailment: failing}
+            exp_annotations:
+              summary: "1 chunks in z1 r1 are ailing: failing"
+              action: "Run: stowage health, which names the disks and what helps"

@@ -18,6 +18,7 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 /** The steady state makes no garbage. */

@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import java.util.function.BooleanSupplier;
 import java.util.Locale;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -42,8 +43,13 @@ public enum IdleStrategyKind {
 
     /** A new strategy of this kind; each thread needs its own. */
     public IdleStrategy create() {
+        return create(() -> false);
+    }
+
+    /** The same for a thread of a host that tells when no client has a session. */
+    IdleStrategy create(final BooleanSupplier isDeserted) {
         return switch (this) {
-            case BACKOFF -> new QuietIdleStrategy();
+            case BACKOFF -> new QuietIdleStrategy(isDeserted);
             case YIELD -> YieldingIdleStrategy.INSTANCE;
             case SPIN -> BusySpinIdleStrategy.INSTANCE;
             case NONE -> NoOpIdleStrategy.INSTANCE;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class MediaContext {
     private final HostConfig config;
     private @Nullable String aeronDirectoryName;
+    private volatile boolean isDeserted;
 
     MediaContext(final HostConfig config) {
         this.config = config;
@@ -78,7 +79,15 @@ public final class MediaContext {
     }
 
     public Supplier<IdleStrategy> idleStrategySupplier() {
-        return config.choice(Key.SERVER_IDLE, IdleStrategyKind.class)::create;
+        final IdleStrategyKind kind = config.choice(Key.SERVER_IDLE, IdleStrategyKind.class);
+        return () -> kind.create(() -> isDeserted);
+    }
+
+    /** Whether no client has a session, but for chunks in datagrams: the host's threads may rest longer then. */
+    void deserted(final boolean value) {
+        if (isDeserted != value) {
+            isDeserted = value;
+        }
     }
 
     public MediaContext endpoint(final String value) {

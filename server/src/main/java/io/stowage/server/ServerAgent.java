@@ -53,6 +53,7 @@ final class ServerAgent implements Agent {
     private final Aeron aeron;
     private final AgentInvoker aeronInvoker;
     private final @Nullable AgentInvoker driverInvoker;
+    private final MediaContext media;
     private final NanoClock nanoClock;
     private final IdleStrategy idleStrategy;
     private final long tickIntervalNs;
@@ -95,6 +96,7 @@ final class ServerAgent implements Agent {
         this.aeron = aeron;
         this.aeronInvoker = aeron.conductorAgentInvoker();
         this.driverInvoker = driverInvoker;
+        this.media = ctx.media();
         this.nanoClock = ctx.nanoClock();
         this.idleStrategy = ctx.idleStrategySupplier().get();
         this.tickIntervalNs = TimeUnit.MILLISECONDS.toNanos(ctx.tickIntervalMs());
@@ -135,6 +137,7 @@ final class ServerAgent implements Agent {
             workCount += invokeAeron();
             log.readClock(batch);
             workCount += log.answer(stateQueries);
+            media.deserted(!supervisor.hasSessions());
             nowNs = nanoClock.nanoTime(); // the batch begins here, and is not charged with that
         }
         workCount += pollIngress();

@@ -2,10 +2,12 @@ package io.stowage.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class QuietIdleStrategyTest {
-    private final QuietIdleStrategy idle = new QuietIdleStrategy();
+    private boolean isDeserted;
+    private final QuietIdleStrategy idle = new QuietIdleStrategy(() -> isDeserted);
 
     @Test
     void shouldRestSoonAfterWhatCameAloneAndLaterWhereSomebodyAsksAgainAndAgain() {
@@ -24,6 +26,20 @@ class QuietIdleStrategyTest {
 
         idle.idle(1);
         assertThat(turnsUntilQuiet()).isEqualTo(alone);
+    }
+
+    @Test
+    void shouldPauseLongerOnlyWhileNoClientHasASession() {
+        assertThat(LongStream.generate(idle::nextParkNs).limit(10)).containsOnly(900_000L);
+
+        isDeserted = true;
+        assertThat(LongStream.generate(idle::nextParkNs).limit(5))
+                .containsExactly(1_800_000L, 3_600_000L, 7_200_000L, 10_000_000L, 10_000_000L);
+        idle.idle(1);
+        assertThat(idle.nextParkNs()).isEqualTo(1_800_000L);
+
+        isDeserted = false;
+        assertThat(idle.nextParkNs()).isEqualTo(900_000L);
     }
 
     private int turnsUntilQuiet() {

@@ -102,6 +102,11 @@ public final class SessionSupervisor {
         return !attended.isEmpty();
     }
 
+    /** Whether any session is open, opening or ending. */
+    public boolean hasSessions() {
+        return table.size() > 0;
+    }
+
     /** One turn: response channels that connected, frames that waited, sessions that end. */
     public int attend(final long nowNs) {
         int workCount = 0;

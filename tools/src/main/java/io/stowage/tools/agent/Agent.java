@@ -48,6 +48,7 @@ public final class Agent implements Runnable {
         try (Running running = Running.until(seconds, spec.commandLine());
                 ServerConnection connection = connect.open();
                 NodeAgent agent = NodeAgent.start(options, settings, directory, connection)) {
+            connection.atLeisure();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
@@ -55,7 +56,9 @@ public final class Agent implements Runnable {
                 if (hangup.take()) {
                     agent.reload(options, () -> settings(directory));
                 }
-                running.idle(agent.poll());
+                if (agent.poll() == 0) {
+                    running.rest(agent.pauseNs());
+                }
             }
         }
     }

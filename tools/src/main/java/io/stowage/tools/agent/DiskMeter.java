@@ -49,10 +49,8 @@ final class DiskMeter {
         void tell(final ChunkMeasurement measurement, final long latencyMicros) {
             measurement.disk(name, model, latencyMicros);
             if (smart != null) {
-                final int bits = smart.criticalWarning().orElse(0);
-                final boolean isUnexplained = smart.failing() && (bits & ~DiskHealthReport.TEMPERATURE) == 0;
                 measurement.smart(
-                        isUnexplained ? bits | DiskHealthReport.RELIABILITY_DEGRADED : bits,
+                        warnings(smart),
                         smart.sparePercent().orElse(ALL_PERCENT),
                         smart.percentageUsed().orElse(0),
                         smart.mediaErrors().orElse(0L),
@@ -79,6 +77,13 @@ final class DiskMeter {
         if (known != null) {
             known.tell(measurement, timer.micros());
         }
+    }
+
+    /** An ATA disk has a verdict, and no bits. */
+    static int warnings(final DiskHealthReport smart) {
+        final int bits = smart.criticalWarning().orElse(0);
+        final boolean isUnexplained = smart.failing() && (bits & ~DiskHealthReport.TEMPERATURE) == 0;
+        return isUnexplained ? bits | DiskHealthReport.RELIABILITY_DEGRADED : bits;
     }
 
     boolean hasEnded() {
@@ -127,7 +132,7 @@ final class DiskMeter {
         return new Disk(name, (fileSystem.type() + (models.isEmpty() ? device : models)).hashCode(), worst);
     }
 
-    /** A virtual disk has no model, and may be anything: it goes by its driver, as in {@code vd} or {@code loop}, and by its size. */
+    /** With its size. A virtual disk has no model, and goes by its driver, as in {@code vd} or {@code loop}. */
     private static String modelOf(final String name) {
         final Path folder = Path.of("/sys/block", name);
         final String model = text(folder.resolve("device/model"));

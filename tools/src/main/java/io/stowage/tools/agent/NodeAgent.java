@@ -28,6 +28,12 @@ final class NodeAgent implements AutoCloseable {
     /** A machine is busiest while it starts, and no keepalive waits yet. A disk that hangs holds up the others for so long. */
     private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final int POLLS_PER_KEEPALIVE = 10;
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** A probe waits for a pause at either end, and counts as lost after a second. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Path dataDirectory;
     private final SitePlanner planner;
     private final SiteMeter meter;
@@ -94,6 +100,13 @@ final class NodeAgent implements AutoCloseable {
         }
         tellWhetherServed();
         return work;
+    }
+
+    /** How long to rest after a step with nothing to do. Once all chunks are served, only keepalives and probes are left, and these have time. */
+    long pauseNs() {
+        return isSettled() && !isCutOff
+                ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
+                : SHORTEST_PAUSE_NS;
     }
 
     /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */

@@ -13,7 +13,6 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.DriverClock;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.session.Secrets;
@@ -41,6 +40,7 @@ public final class ServerConnection implements AutoCloseable {
     private final @Nullable UUID clusterId;
     private final @Nullable OwnDriver driver;
     private final Aeron aeron;
+    private final Pace pace;
 
     private ServerConnection(
             final Target target,
@@ -48,28 +48,32 @@ public final class ServerConnection implements AutoCloseable {
             final ClientSecrets secrets,
             final @Nullable UUID clusterId,
             final @Nullable OwnDriver driver,
-            final Aeron aeron) {
+            final Aeron aeron,
+            final Pace pace) {
         this.target = target;
         this.timeoutNs = timeoutNs;
         this.secrets = secrets;
         this.clusterId = clusterId;
         this.driver = driver;
         this.aeron = aeron;
+        this.pace = pace;
     }
 
     static ServerConnection open(
             final Target target, final long timeoutNs, final ClientSecrets secrets, final @Nullable UUID clusterId) {
         final String foreign = target.aeronDirectory();
-        final OwnDriver own = foreign == null ? launchDriver() : null;
+        final Pace pace = new Pace();
+        final OwnDriver own = foreign == null ? launchDriver(pace) : null;
         final String directory = own == null ? String.valueOf(foreign) : own.aeronDirectoryName();
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(directory)
                     .epochClock(new DriverTime(directory))
                     .clientName("stowage")
+                    .idleStrategy(pace.strategy(16))
                     .errorHandler(SILENT)
                     .subscriberErrorHandler(SILENT));
-            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron);
+            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, pace);
         } catch (final AeronException e) {
             CloseHelper.close(own);
             throw new NoAnswerException(
@@ -115,6 +119,11 @@ public final class ServerConnection implements AutoCloseable {
      */
     public List<MemberAnswer> rollCall(final Map<Integer, String> hosts) {
         return RollCall.ask(newSession(Role.OPERATOR).connectTimeoutNs(ROLL_CALL_NS), hosts);
+    }
+
+    /** Nobody waits for its answers from now on, as for those to an agent: its threads rest for long while nothing comes. */
+    public void atLeisure() {
+        pace.slowDown();
     }
 
     /** Settings of a new session. */
@@ -166,10 +175,11 @@ public final class ServerConnection implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    private static OwnDriver launchDriver() {
+    private static OwnDriver launchDriver(final Pace pace) {
         return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
-                // For a person, or an agent, a millisecond is nothing; a processor is not.
-                .sharedIdleStrategy(IdleStrategyKind.SLEEP.create())
+                // For a person a millisecond is nothing; a processor is not.
+                .sharedIdleStrategy(pace.strategy(1))
+                .asyncExecutorIdleStrategy(pace.strategy(1))
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .errorHandler(SILENT));

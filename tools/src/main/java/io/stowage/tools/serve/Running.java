@@ -3,6 +3,7 @@ package io.stowage.tools.serve;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class Running implements AutoCloseable {
     private final IdleStrategy idle = new SleepingMillisIdleStrategy(IDLE_MS);
     private final double seconds;
     private final long startNs;
+    private volatile @Nullable Thread resting;
 
     private Running(final double seconds) {
         this.seconds = seconds;
@@ -49,6 +51,15 @@ public final class Running implements AutoCloseable {
         idle.idle(workCount);
     }
 
+    /** Rests for so long, or until it is time to end. */
+    public void rest(final long ns) {
+        final double leftNs = (seconds - elapsedSeconds()) * TimeUnit.SECONDS.toNanos(1);
+        resting = Thread.currentThread();
+        if (!isAsked.get()) {
+            LockSupport.parkNanos((long) Math.min((double) ns, leftNs));
+        }
+    }
+
     /** Whether to go on: false once it is time to end, or the thread is interrupted. */
     public boolean goesOn() {
         return !isAsked.get()
@@ -59,6 +70,7 @@ public final class Running implements AutoCloseable {
     /** Ends it, as a signal would. */
     public void end() {
         isAsked.set(true);
+        LockSupport.unpark(resting);
     }
 
     /** Time since the start, seconds. */
@@ -80,7 +92,7 @@ public final class Running implements AutoCloseable {
     }
 
     private void onShutdown() {
-        isAsked.set(true);
+        end();
         try {
             if (!closed.await(CLOSE_LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println("stowage: not closed within " + CLOSE_LIMIT_SECONDS + " s; ending all the same");

@@ -11,6 +11,7 @@ import io.stowage.tools.ToolException;
 import io.stowage.tools.cluster.ClusterSetting;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Terminal;
+import java.util.concurrent.TimeUnit;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,6 +29,9 @@ import picocli.CommandLine.Spec;
             "Where the configuration names the members of a cluster (cluster.members), it is one of them."
         })
 public final class Serve implements Runnable {
+    /** Between two looks whether the server has stopped by itself. */
+    private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -78,7 +82,7 @@ public final class Serve implements Runnable {
             terminal.line(greeting(server));
             terminal.flush();
             while (running.goesOn() && server.isRunning()) {
-                running.idle(0);
+                running.rest(WATCH_INTERVAL_NS);
             }
             requireSound(server);
         }
@@ -105,7 +109,7 @@ public final class Serve implements Runnable {
                     + server.context().members().member(server.memberId()).ingress());
             terminal.flush();
             while (running.goesOn() && server.isRunning()) {
-                running.idle(0);
+                running.rest(WATCH_INTERVAL_NS);
             }
             final Throwable failure = server.failure();
             if (failure != null) {
