@@ -187,6 +187,10 @@ void FakeServer::onFrame(std::int64_t sessionId, Session &session, std::size_t l
 void FakeServer::onKeepAlive(std::size_t length) {
     auto message = decode<KeepAlive>(in_ + kFrame, length - kFrame);
     fences.push_back(message.fence());
+    diskName = message.getDiskNameAsString();
+    diskFigures = {message.diskLatencyMicros(), message.diskModel(),        message.diskMediaErrors(),
+                   message.linkMegabits(),      message.linkBestMegabits(), message.diskKelvin(),
+                   message.diskWarnings(),      message.diskSpareUsedPercent(), message.diskWearPercent()};
     KeepAlive::Tiers &tiers = message.tiers();
     while (tiers.hasNext()) {
         capacityBytes = tiers.next().total();

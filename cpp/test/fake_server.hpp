@@ -53,6 +53,8 @@ public:
     std::vector<std::uint16_t> heard;                                             ///< Templates, in the order of arrival.
     std::uint64_t capacityBytes = 0;
     std::size_t peerCount = 0;
+    std::string diskName;
+    std::vector<std::uint32_t> diskFigures;  ///< In the order of the schema.
 
 private:
     struct Session {

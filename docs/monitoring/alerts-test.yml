@@ -127,8 +127,8 @@ tests:
   - name: A disk fails
     interval: 1m
     input_series:
-      - series: 'stowage_rack_ailing{zone="z1",rack="r1",pool="default",ailment="failing"}'
-        values: "1x20"
+      - series: 'stowage_rack_ailing{zone="z1",rack="r1",pool="default"}'
+        values: "2x20"
     alert_rule_test:
       - alertname: StowageDisksAiling
         eval_time: 5m
@@ -136,7 +136,7 @@ tests:
       - alertname: StowageDisksAiling
         eval_time: 15m
         exp_alerts:
-          - exp_labels: {severity: warning, zone: z1, rack: r1, ailment: failing}
+          - exp_labels: {severity: warning, zone: z1, rack: r1}
             exp_annotations:
-              summary: "1 chunks in z1 r1 are ailing: failing"
+              summary: 2 chunks in z1 r1 have a poor disk or link
               action: "Run: stowage health, which names the disks and what helps"

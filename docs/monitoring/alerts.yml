@@ -116,12 +116,12 @@ groups:
           summary: "Pool {{ $labels.pool }} has been uneven on its {{ $labels.tier }} tier for three days, and balance is paused"
           action: "Run: stowage rebalance preview, and then: stowage rebalance resume"
       - alert: StowageDisksAiling
-        expr: sum by (zone, rack, ailment) (stowage_rack_ailing) > 0
+        expr: sum by (zone, rack) (stowage_rack_ailing) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} chunks in {{ $labels.zone }} {{ $labels.rack }} are ailing: {{ $labels.ailment }}"
+          summary: "{{ $value }} chunks in {{ $labels.zone }} {{ $labels.rack }} have a poor disk or link"
           action: "Run: stowage health, which names the disks and what helps"
       - alert: StowageNetworkPoor
         expr: max(stowage_nodes_poor + stowage_nodes_behind_uplinks) > 0

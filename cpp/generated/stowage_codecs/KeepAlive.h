@@ -124,7 +124,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(93);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(134);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(32);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(3);
@@ -182,7 +182,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(93);
+        return static_cast<std::uint16_t>(134);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1109,6 +1109,903 @@ public:
         std::memcpy(m_buffer + m_offset + 92, &val, sizeof(std::uint8_t));
         return *this;
     }
+
+    SBE_NODISCARD static const char *diskLatencyMicrosMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskLatencyMicrosId() SBE_NOEXCEPT
+    {
+        return 24;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskLatencyMicrosSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskLatencyMicrosInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskLatencyMicrosSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskLatencyMicrosEncodingOffset() SBE_NOEXCEPT
+    {
+        return 93;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskLatencyMicrosNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskLatencyMicrosMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskLatencyMicrosMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskLatencyMicrosEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t diskLatencyMicros() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 93, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    KeepAlive &diskLatencyMicros(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 93, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskModelMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskModelId() SBE_NOEXCEPT
+    {
+        return 25;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskModelSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskModelInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskModelSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskModelEncodingOffset() SBE_NOEXCEPT
+    {
+        return 97;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskModelNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskModelMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskModelMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskModelEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t diskModel() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 97, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    KeepAlive &diskModel(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 97, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskMediaErrorsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskMediaErrorsId() SBE_NOEXCEPT
+    {
+        return 26;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskMediaErrorsSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskMediaErrorsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskMediaErrorsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskMediaErrorsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 101;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskMediaErrorsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskMediaErrorsMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t diskMediaErrorsMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskMediaErrorsEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t diskMediaErrors() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 101, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    KeepAlive &diskMediaErrors(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 101, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *linkMegabitsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t linkMegabitsId() SBE_NOEXCEPT
+    {
+        return 27;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t linkMegabitsSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool linkMegabitsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= linkMegabitsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t linkMegabitsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 105;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkMegabitsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkMegabitsMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkMegabitsMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t linkMegabitsEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t linkMegabits() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 105, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    KeepAlive &linkMegabits(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 105, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *linkBestMegabitsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t linkBestMegabitsId() SBE_NOEXCEPT
+    {
+        return 28;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t linkBestMegabitsSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool linkBestMegabitsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= linkBestMegabitsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t linkBestMegabitsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 109;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkBestMegabitsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkBestMegabitsMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t linkBestMegabitsMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t linkBestMegabitsEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t linkBestMegabits() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 109, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    KeepAlive &linkBestMegabits(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 109, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskKelvinMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskKelvinId() SBE_NOEXCEPT
+    {
+        return 29;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskKelvinSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskKelvinInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskKelvinSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskKelvinEncodingOffset() SBE_NOEXCEPT
+    {
+        return 113;
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskKelvinNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT16;
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskKelvinMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint16_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskKelvinMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint16_t>(65534);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskKelvinEncodingLength() SBE_NOEXCEPT
+    {
+        return 2;
+    }
+
+    SBE_NODISCARD std::uint16_t diskKelvin() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return static_cast<std::uint16_t>(65535);
+        }
+
+        std::uint16_t val;
+        std::memcpy(&val, m_buffer + m_offset + 113, sizeof(std::uint16_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_16(val);
+    }
+
+    KeepAlive &diskKelvin(const std::uint16_t value) SBE_NOEXCEPT
+    {
+        std::uint16_t val = SBE_LITTLE_ENDIAN_ENCODE_16(value);
+        std::memcpy(m_buffer + m_offset + 113, &val, sizeof(std::uint16_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskWarningsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskWarningsId() SBE_NOEXCEPT
+    {
+        return 30;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskWarningsSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskWarningsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskWarningsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskWarningsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 115;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWarningsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT8;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWarningsMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWarningsMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(254);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskWarningsEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t diskWarnings() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 115, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    KeepAlive &diskWarnings(const std::uint8_t value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 115, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskSpareUsedPercentMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskSpareUsedPercentId() SBE_NOEXCEPT
+    {
+        return 31;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskSpareUsedPercentSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskSpareUsedPercentInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskSpareUsedPercentSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskSpareUsedPercentEncodingOffset() SBE_NOEXCEPT
+    {
+        return 116;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskSpareUsedPercentNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT8;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskSpareUsedPercentMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskSpareUsedPercentMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(254);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskSpareUsedPercentEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t diskSpareUsedPercent() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 116, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    KeepAlive &diskSpareUsedPercent(const std::uint8_t value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 116, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskWearPercentMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskWearPercentId() SBE_NOEXCEPT
+    {
+        return 32;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskWearPercentSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskWearPercentInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskWearPercentSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskWearPercentEncodingOffset() SBE_NOEXCEPT
+    {
+        return 117;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWearPercentNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT8;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWearPercentMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskWearPercentMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(254);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskWearPercentEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t diskWearPercent() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 117, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    KeepAlive &diskWearPercent(const std::uint8_t value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 117, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *diskNameMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskNameId() SBE_NOEXCEPT
+    {
+        return 33;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskNameSinceVersion() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD bool diskNameInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskNameSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskNameEncodingOffset() SBE_NOEXCEPT
+    {
+        return 118;
+    }
+
+    static SBE_CONSTEXPR char diskNameNullValue() SBE_NOEXCEPT
+    {
+        return static_cast<char>(0);
+    }
+
+    static SBE_CONSTEXPR char diskNameMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<char>(32);
+    }
+
+    static SBE_CONSTEXPR char diskNameMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<char>(126);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskNameEncodingLength() SBE_NOEXCEPT
+    {
+        return 16;
+    }
+
+    static SBE_CONSTEXPR std::uint64_t diskNameLength() SBE_NOEXCEPT
+    {
+        return 16;
+    }
+
+    SBE_NODISCARD const char *diskName() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return nullptr;
+        }
+
+        return m_buffer + m_offset + 118;
+    }
+
+    SBE_NODISCARD char *diskName() SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return nullptr;
+        }
+
+        return m_buffer + m_offset + 118;
+    }
+
+    SBE_NODISCARD char diskName(const std::uint64_t index) const
+    {
+        if (index >= 16)
+        {
+            throw std::runtime_error("index out of range for diskName [E104]");
+        }
+
+        if (m_actingVersion < 3)
+        {
+            return static_cast<char>(0);
+        }
+
+        char val;
+        std::memcpy(&val, m_buffer + m_offset + 118 + (index * 1), sizeof(char));
+        return (val);
+    }
+
+    KeepAlive &diskName(const std::uint64_t index, const char value)
+    {
+        if (index >= 16)
+        {
+            throw std::runtime_error("index out of range for diskName [E105]");
+        }
+
+        char val = (value);
+        std::memcpy(m_buffer + m_offset + 118 + (index * 1), &val, sizeof(char));
+        return *this;
+    }
+
+    std::uint64_t getDiskName(char *const dst, const std::uint64_t length) const
+    {
+        if (length > 16)
+        {
+            throw std::runtime_error("length too large for getDiskName [E106]");
+        }
+
+        if (m_actingVersion < 3)
+        {
+            return 0;
+        }
+
+        std::memcpy(dst, m_buffer + m_offset + 118, sizeof(char) * static_cast<std::size_t>(length));
+        return length;
+    }
+
+    #ifdef SBE_USE_SPAN
+    SBE_NODISCARD std::span<const char> getDiskNameAsSpan() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return std::span<const char>();
+        }
+
+        const char *buffer = m_buffer + m_offset + 118;
+        return std::span<const char>(reinterpret_cast<const char*>(buffer), 16);
+    }
+    #endif
+
+    #ifdef SBE_USE_SPAN
+    template <std::size_t N>
+    KeepAlive &putDiskName(std::span<const char, N> src) SBE_NOEXCEPT
+    {
+        static_assert(N <= 16, "array too large for putDiskName");
+
+        if (N > 0)
+        {
+            std::memcpy(m_buffer + m_offset + 118, src.data(), sizeof(char) * N);
+        }
+
+        for (std::size_t start = N; start < 16; ++start)
+        {
+            m_buffer[m_offset + 118 + start] = 0;
+        }
+
+        return *this;
+    }
+    #endif
+
+    #ifdef SBE_USE_SPAN
+    template <typename T>
+    KeepAlive &putDiskName(T&& src)  SBE_NOEXCEPT requires
+        (std::is_pointer_v<std::remove_reference_t<T>> &&
+         !std::is_array_v<std::remove_reference_t<T>>)
+    #else
+    KeepAlive &putDiskName(const char *const src) SBE_NOEXCEPT
+    #endif
+    {
+        std::memcpy(m_buffer + m_offset + 118, src, sizeof(char) * 16);
+        return *this;
+    }
+
+    #ifdef SBE_USE_SPAN
+    template <std::size_t N>
+    KeepAlive &putDiskName(const char (&src)[N]) SBE_NOEXCEPT
+    {
+        return putDiskName(std::span<const char, N>(src));
+    }
+    #endif
+
+    SBE_NODISCARD std::string getDiskNameAsString() const
+    {
+        if (m_actingVersion < 3)
+        {
+            return std::string("");
+        }
+
+        const char *buffer = m_buffer + m_offset + 118;
+        std::size_t length = 0;
+
+        for (; length < 16 && *(buffer + length) != '\0'; ++length);
+        std::string result(buffer, length);
+
+        return result;
+    }
+
+    std::string getDiskNameAsJsonEscapedString()
+    {
+        if (m_actingVersion < 3)
+        {
+            return std::string("");
+        }
+
+        std::ostringstream oss;
+        std::string s = getDiskNameAsString();
+
+        for (const auto c : s)
+        {
+            switch (c)
+            {
+                case '"': oss << "\\\""; break;
+                case '\\': oss << "\\\\"; break;
+                case '\b': oss << "\\b"; break;
+                case '\f': oss << "\\f"; break;
+                case '\n': oss << "\\n"; break;
+                case '\r': oss << "\\r"; break;
+                case '\t': oss << "\\t"; break;
+
+                default:
+                    if ('\x00' <= c && c <= '\x1f')
+                    {
+                        oss << "\\u" << std::hex << std::setw(4)
+                            << std::setfill('0') << (int)(c);
+                    }
+                    else
+                    {
+                        oss << c;
+                    }
+            }
+        }
+
+        return oss.str();
+    }
+
+    #ifdef SBE_USE_STRING_VIEW
+    SBE_NODISCARD std::string_view getDiskNameAsStringView() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 3)
+        {
+            return std::string_view("");
+        }
+
+        const char *buffer = m_buffer + m_offset + 118;
+        std::size_t length = 0;
+
+        for (; length < 16 && *(buffer + length) != '\0'; ++length);
+        std::string_view result(buffer, length);
+
+        return result;
+    }
+    #endif
+
+    #ifdef SBE_USE_STRING_VIEW
+    KeepAlive &putDiskName(const std::string_view str)
+    {
+        const std::size_t srcLength = str.length();
+        if (srcLength > 16)
+        {
+            throw std::runtime_error("string too large for putDiskName [E106]");
+        }
+
+        if (srcLength > 0)
+        {
+            std::memcpy(m_buffer + m_offset + 118, str.data(), srcLength);
+        }
+
+        for (std::size_t start = srcLength; start < 16; ++start)
+        {
+            m_buffer[m_offset + 118 + start] = 0;
+        }
+
+        return *this;
+    }
+    #else
+    KeepAlive &putDiskName(const std::string &str)
+    {
+        const std::size_t srcLength = str.length();
+        if (srcLength > 16)
+        {
+            throw std::runtime_error("string too large for putDiskName [E106]");
+        }
+
+        std::memcpy(m_buffer + m_offset + 118, str.c_str(), srcLength);
+        for (std::size_t start = srcLength; start < 16; ++start)
+        {
+            m_buffer[m_offset + 118 + start] = 0;
+        }
+
+        return *this;
+    }
+    #endif
 
     class Tiers
     {
@@ -2135,6 +3032,47 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("warning": )";
     builder << '"' << writer.warning() << '"';
+
+    builder << ", ";
+    builder << R"("diskLatencyMicros": )";
+    builder << +writer.diskLatencyMicros();
+
+    builder << ", ";
+    builder << R"("diskModel": )";
+    builder << +writer.diskModel();
+
+    builder << ", ";
+    builder << R"("diskMediaErrors": )";
+    builder << +writer.diskMediaErrors();
+
+    builder << ", ";
+    builder << R"("linkMegabits": )";
+    builder << +writer.linkMegabits();
+
+    builder << ", ";
+    builder << R"("linkBestMegabits": )";
+    builder << +writer.linkBestMegabits();
+
+    builder << ", ";
+    builder << R"("diskKelvin": )";
+    builder << +writer.diskKelvin();
+
+    builder << ", ";
+    builder << R"("diskWarnings": )";
+    builder << +writer.diskWarnings();
+
+    builder << ", ";
+    builder << R"("diskSpareUsedPercent": )";
+    builder << +writer.diskSpareUsedPercent();
+
+    builder << ", ";
+    builder << R"("diskWearPercent": )";
+    builder << +writer.diskWearPercent();
+
+    builder << ", ";
+    builder << R"("diskName": )";
+    builder << '"' <<
+        writer.getDiskNameAsJsonEscapedString().c_str() << '"';
 
     builder << ", ";
     {

@@ -4,6 +4,8 @@ import static io.stowage.engine.EngineFixture.EXTENT;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
@@ -83,7 +85,7 @@ class SnapshotFormatTest {
     @ParameterizedTest(name = "{0}, level {1}")
     @MethodSource("histories")
     void shouldWriteTheSameBytesAsEver(final History history, final int level) throws IOException {
-        try (EngineFixture fixture = new EngineFixture(level)) {
+        try (EngineFixture fixture = fixture(level)) {
             history.happenTo(fixture);
             final byte[] taken = taken(fixture.engine);
             if (level == RulesLevel.NEWEST && "yes".equals(System.getenv("WRITE_GOLDEN"))) {
@@ -99,7 +101,7 @@ class SnapshotFormatTest {
     void shouldReadThem(final History history, final int level) throws IOException {
         final byte[] golden =
                 HexFormat.of().parseHex(Files.readString(history.golden(level)).replace("\n", ""));
-        try (EngineFixture fixture = new EngineFixture(level);
+        try (EngineFixture fixture = fixture(level);
                 Engine engine = new Engine(Limits.small())) {
             history.happenTo(fixture);
 
@@ -181,15 +183,15 @@ class SnapshotFormatTest {
                     .kind(CommandKind.SINK)
                     .allowed(0);
             heartbeat.unusableCount(0);
-            return asOfVersion02(buffer, heartbeat.encodedLength());
+            return asOfVersion02(buffer, heartbeat.encodedLength(), EmHeartbeatEncoder.unrecoverableEncodingOffset());
         });
     }
 
-    /** Cuts the later fields out of a heartbeat: positions in the log count its bytes, and the state holds positions. */
-    private static int asOfVersion02(final UnsafeBuffer buffer, final int length) {
-        final int blockLength = EmHeartbeatEncoder.unrecoverableEncodingOffset();
-        final byte[] groups = new byte[length - EmHeartbeatEncoder.BLOCK_LENGTH];
-        buffer.getBytes(MessageHeaderEncoder.ENCODED_LENGTH + EmHeartbeatEncoder.BLOCK_LENGTH, groups);
+    /** Cuts the later fields out of a command: positions in the log count its bytes, and the state holds positions. */
+    private static int asOfVersion02(final UnsafeBuffer buffer, final int length, final int blockLength) {
+        final int wholeBlock = new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
+        final byte[] groups = new byte[length - wholeBlock];
+        buffer.getBytes(MessageHeaderEncoder.ENCODED_LENGTH + wholeBlock, groups);
         buffer.putBytes(MessageHeaderEncoder.ENCODED_LENGTH + blockLength, groups);
         new MessageHeaderEncoder().wrap(buffer, 0).blockLength(blockLength).version(2);
         return blockLength + groups.length;
@@ -209,8 +211,22 @@ class SnapshotFormatTest {
             fixture.header(alive.wrap(buffer, chunk, -1).header(), Role.CHUNK, chunk, 1);
             alive.tier(Tier.CAPACITY, 20 * GIB);
             alive.peer(peer).lossPerMille(300);
-            return alive.encodedLength();
+            return asOfVersion02(buffer, alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset());
         });
+    }
+
+    /** Its chunks keep alive as those of 0.2 do. */
+    private static EngineFixture fixture(final int level) {
+        return new EngineFixture(level) {
+            @Override
+            ResultCode keepAlive(
+                    final int chunk, final long incarnation, final long fence, final long total, final long thinUsed) {
+                final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk, incarnation), fence);
+                alive.tier(Tier.CAPACITY, total).thinUsedNormal(thinUsed);
+                return local.submit(asOfVersion02(
+                        local.buffer(), alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset()));
+            }
+        };
     }
 
     private static byte[] taken(final Engine engine) {

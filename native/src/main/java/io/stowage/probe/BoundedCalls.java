@@ -4,16 +4,28 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
  * Asks what may never answer. A call on a dead file server or a failing disk sleeps in the kernel where nothing can
- * interrupt it, so each question gets a daemon thread of its own and the asker waits only so long. A question without
+ * interrupt it, so each question has a daemon thread to itself and the asker waits only so long. A question without
  * an answer keeps its one thread and is not asked again until it has come back, so threads never pile up. Thread-safe.
  */
 final class BoundedCalls {
+    /** A thread that has answered waits a little for the next question: starting one costs more than most answers. */
+    private static final Executor THREADS = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("probe").factory());
+
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
     /**
@@ -40,7 +52,7 @@ final class BoundedCalls {
         }
         final CompletableFuture<Reading<T>> answer = new CompletableFuture<>();
         try {
-            Thread.ofPlatform().daemon().name("probe " + subject).start(() -> ask(subject, source, answer));
+            THREADS.execute(() -> ask(subject, source, answer));
         } catch (final OutOfMemoryError e) {
             // What Thread.start throws when the system grants no further thread.
             unanswered.remove(subject);

@@ -77,6 +77,7 @@ class ChunkProtocolTest {
     private void measure(final ChunkMeasurement measurement) {
         measurements++;
         measurement.tier(Tier.PERFORMANCE, 1000, 10, 20, 30).warning(true).peer(9, 150, 2);
+        measurement.disk("a-name-of-more-than-16", -7, 1L << 40).smart(1, 4, 300, 2, 311).link(1_000, 25_000);
     }
 
     private KeepAliveDecoder takeKeepAlive() {
@@ -176,6 +177,21 @@ class ChunkProtocolTest {
         assertThat(keepAlive.fence()).isEqualTo(ChunkMeasurement.NO_FENCE);
         assertThat(keepAlive.capabilities()).isEqualTo(5);
         assertThat(keepAlive.warning().value()).isEqualTo((short) 1);
+        assertThat(keepAlive.diskName()).isEqualTo("a-name-of-more-t");
+        assertThat(List.of(
+                        keepAlive.diskModel(),
+                        keepAlive.diskLatencyMicros(),
+                        keepAlive.diskMediaErrors(),
+                        keepAlive.linkMegabits(),
+                        keepAlive.linkBestMegabits()))
+                .containsExactly((1L << 32) - 7, (long) Integer.MAX_VALUE, 2L, 1_000L, 25_000L);
+        assertThat(new int[] {
+                    keepAlive.diskWarnings(),
+                    keepAlive.diskSpareUsedPercent(),
+                    keepAlive.diskWearPercent(),
+                    keepAlive.diskKelvin()
+                })
+                .containsExactly(1, 96, 254, 311);
         final var tiers = keepAlive.tiers();
         assertThat(tiers.count()).isEqualTo(1);
         tiers.next();

@@ -32,7 +32,7 @@ public enum ChunkMetric {
     /** Isolation. */
     ISOLATED("isolated", "chunks that get nothing new, for maintenance or a poor network"),
     /** Poor disks and links. */
-    AILING("ailing", "chunks with a poor disk or link", "ailment"),
+    AILING("ailing", "chunks with a poor disk or link"),
     /** Health scores. */
     SCORE_LOST("health_score_lost", "100 less the health score: 0 is well, and at 100 a chunk is emptied"),
     /** Removal. */

@@ -225,6 +225,7 @@ final class ClusterPage {
         void add(final ChunksReplyDecoder.RowsDecoder row) {
             HEALTHS.forEach((health, key) -> add(key, row.health() == health ? 1 : 0));
             add(ChunkMetric.ISOLATED, row.isolation() == Isolation.NONE ? 0 : 1);
+            add(ChunkMetric.AILING, 0);
             add(ChunkMetric.SCORE_LOST, 0);
             add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
             add(ChunkMetric.SLOTS, row.slots());
@@ -236,7 +237,7 @@ final class ClusterPage {
         }
 
         void add(final DiskRow disk) {
-            add(ChunkMetric.AILING, 1, lower(disk.ailment()));
+            add(ChunkMetric.AILING, 1);
             add(ChunkMetric.SCORE_LOST, DiskTable.SOUND - disk.score());
         }
 

@@ -14,9 +14,19 @@ final class Pace {
         isLeisurely = true;
     }
 
-    /** For one thread. */
-    IdleStrategy strategy(final long shortestMs) {
+    /** For a thread of the media driver. */
+    IdleStrategy ofDriver() {
+        return strategy(1, 1);
+    }
+
+    /** For Aeron's client, which takes each look at its time-outs for work: short pauses would never grow. */
+    IdleStrategy ofClient() {
+        return strategy(16, 64);
+    }
+
+    private IdleStrategy strategy(final long shortestMs, final long atLeisureMs) {
         final long shortestNs = TimeUnit.MILLISECONDS.toNanos(shortestMs);
+        final long atLeisureNs = TimeUnit.MILLISECONDS.toNanos(atLeisureMs);
         return new IdleStrategy() {
             private long pauseNs = shortestNs;
 
@@ -37,7 +47,7 @@ final class Pace {
 
             @Override
             public void reset() {
-                pauseNs = shortestNs;
+                pauseNs = atLeisureNs;
             }
         };
     }

@@ -70,7 +70,7 @@ public final class ServerConnection implements AutoCloseable {
                     .aeronDirectoryName(directory)
                     .epochClock(new DriverTime(directory))
                     .clientName("stowage")
-                    .idleStrategy(pace.strategy(16))
+                    .idleStrategy(pace.ofClient())
                     .errorHandler(SILENT)
                     .subscriberErrorHandler(SILENT));
             return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, pace);
@@ -178,8 +178,8 @@ public final class ServerConnection implements AutoCloseable {
     private static OwnDriver launchDriver(final Pace pace) {
         return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
                 // For a person a millisecond is nothing; a processor is not.
-                .sharedIdleStrategy(pace.strategy(1))
-                .asyncExecutorIdleStrategy(pace.strategy(1))
+                .sharedIdleStrategy(pace.ofDriver())
+                .asyncExecutorIdleStrategy(pace.ofDriver())
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .errorHandler(SILENT));

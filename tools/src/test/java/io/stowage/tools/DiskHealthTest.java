@@ -1,0 +1,52 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator is told of the poor disks of the manual's scenario. */
+@Timeout(300)
+class DiskHealthTest {
+    private static final Path SCENARIO = Path.of("..", "docs", "scenarios", "poor-disks.jsonl");
+    private static final String FAILING = "nvme3n1 on gamma: spare 4 %, replace it; 1.2 TiB lie there";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldSayWhatAilsEachDiskAndWhatHelps() throws IOException {
+        ScenarioJournal.ofToday(directory, Files.readString(SCENARIO));
+        try (TestServer server = TestServer.launch(directory)) {
+            assertThat(server.run("health").out().replaceAll("\\s+", " "))
+                    .contains(
+                            FAILING,
+                            "stowage chunk replace 3",
+                            "on beta: slow, a read takes 2.6 ms and 0.26 ms on its like; nothing lies there; score 10",
+                            "on delta: the link has 1 Gb/s of 25 Gb/s",
+                            "on epsilon: worn out, 104 % of its endurance used; nothing lies there; it gets its full share");
+            assertThat(server.run("node", "show", "gamma").text()).contains(FAILING, "stowage chunk replace 3");
+            assertThat(server.run("chunk", "show", "1").text())
+                    .contains("nvme3n1 on alpha: a read takes 0.26 ms, wear 3 %, 38 C, link 25 Gb/s")
+                    .doesNotContain("gamma");
+        }
+    }
+
+    @Test
+    void shouldExplainThatAnAilingChunkCountsLess() throws IOException {
+        final ScenarioJournal log = ScenarioJournal.ofToday(directory, Files.readString(SCENARIO) + """
+                {"command":"reserveForAllocation","em":21,"version":2,"items":[\
+                {"tier":"CAPACITY","provision":"THICK","replicas":4,"extents":1}]}
+                {"expect":{"result":"OK"}}
+                """);
+
+        assertThat(Cli.run("explain", "--position", Long.toString(log.last()), directory.toString())
+                        .text()
+                        .replaceAll("\\s+", " "))
+                .contains("chunk 2 is ailing, and counts with 10 % of its capacity");
+    }
+}
