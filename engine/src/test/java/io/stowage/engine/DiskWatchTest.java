@@ -119,6 +119,20 @@ class DiskWatchTest {
     }
 
     @Test
+    void shouldNotHoldAStaleLatencyAgainstADisk() {
+        fleet(10, 0);
+        takes(1, 20 * FAST);
+        periods(3);
+        takes(1, 2 * FAST);
+        periods(1);
+
+        takes(1, FAST);
+        periods(6);
+
+        assertThat(scores()).isEmpty();
+    }
+
+    @Test
     void shouldWeighWhatDisksAndLinksSayOfThemselves() {
         fleet(30, 0);
         tell(1, disk -> disk.linkMegabits(1_000).linkBestMegabits(25_000));
@@ -224,8 +238,8 @@ class DiskWatchTest {
                 .isTrue();
         periods(1);
 
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(2 * FAST))).isTrue();
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(20))).isTrue();
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST + 200))).isTrue();
+        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST - 150))).isTrue();
         assertThat(isQuiet(disk -> disk.diskLatencyMicros(3 * FAST))).isFalse();
         assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST).diskWarnings(SPARE_LOW)))
                 .isFalse();

@@ -11,7 +11,7 @@ import io.stowage.codecs.DisksReplyDecoder;
  * @param score              in force, 0 to 100: the share of its capacity by which it is weighed. At 0 its data is moved away.
  * @param deservedScore      what it would have if {@code DISK_HEALTH_SHARE_PPM} allowed.
  * @param ailment            why that is below 100.
- * @param latencyMicros      of a small read, to a factor of two.
+ * @param latencyMicros      of a small read; it follows only changes of more than a third.
  * @param peersLatencyMicros of its like; 0: they are too few.
  * @param warnings           bits of NVMe's critical warning.
  * @param sparePercent       that is left; 100 where it was not told.

@@ -12,7 +12,9 @@ import io.stowage.engine.state.Tables;
  * the keepalive can stay out of the log.
  */
 final class DiskFacts {
-    private static final int LATENCY_FACTOR = 2;
+    /** Well below the factor at which a disk counts as good again: a stale figure must not keep it ailing. */
+    private static final double LATENCY_FACTOR = 1.5;
+
     private static final int KELVIN_STEP = 3;
 
     private final ClusterTable cluster;

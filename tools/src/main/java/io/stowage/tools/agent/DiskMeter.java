@@ -15,12 +15,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures the health of the disk behind one file system, on a thread of its own: a disk that hangs holds up no keepalive. The thread ends when nobody has asked for a
  * while, as after the disk was pulled.
  */
 final class DiskMeter {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DiskMeter.class);
+
     private static final long READ_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SMART_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SMART_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -121,6 +125,13 @@ final class DiskMeter {
                 .orElse(null);
         if (before != null && worst == null && (before.smart != null || behind.isEmpty())) {
             return before;
+        }
+        if (before == null && worst == null) {
+            behind.forEach(each -> {
+                if (each.report() instanceof Reading.Unavailable<DiskHealthReport>(String reason)) {
+                    LOGGER.info("no SMART values of {}: {}", fileSystem.mountPoint(), reason);
+                }
+            });
         }
         final String device = fileSystem.device();
         final String name = worst != null
