@@ -4,13 +4,13 @@ import static io.stowage.engine.EngineFixture.EXTENT;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.FindPeersEncoder;
+import io.stowage.codecs.KeepAliveEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RepositionKind;

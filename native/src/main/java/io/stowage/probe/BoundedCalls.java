@@ -41,7 +41,8 @@ final class BoundedCalls {
     /** As {@link #call}, for several questions at once: asks now, and the supplier waits for what is left of the time. */
     <T> Supplier<Reading<T>> begin(final String subject, final long limitNs, final ReadingSource<T> source) {
         if (limitNs <= 0) {
-            return () -> Reading.unavailable(subject + ": not asked, the time of the whole probe was over; allow it more");
+            return () ->
+                    Reading.unavailable(subject + ": not asked, the time of the whole probe was over; allow it more");
         }
         if (Thread.currentThread().isInterrupted()) {
             return () -> cancelled(subject);
@@ -56,14 +57,18 @@ final class BoundedCalls {
         } catch (final OutOfMemoryError e) {
             // What Thread.start throws when the system grants no further thread.
             unanswered.remove(subject);
-            return () -> Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
+            return () ->
+                    Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
         }
         final Deadline deadline = new Deadline(limitNs);
         return () -> await(subject, answer, limitNs, deadline);
     }
 
     private static <T> Reading<T> await(
-            final String subject, final CompletableFuture<Reading<T>> answer, final long limitNs, final Deadline deadline) {
+            final String subject,
+            final CompletableFuture<Reading<T>> answer,
+            final long limitNs,
+            final Deadline deadline) {
         try {
             return answer.get(deadline.limitNs(limitNs), TimeUnit.NANOSECONDS);
         } catch (final TimeoutException e) {

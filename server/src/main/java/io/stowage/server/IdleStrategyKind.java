@@ -1,7 +1,7 @@
 package io.stowage.server;
 
-import java.util.function.BooleanSupplier;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;

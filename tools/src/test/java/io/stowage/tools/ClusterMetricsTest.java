@@ -102,7 +102,8 @@ class ClusterMetricsTest {
                             "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0")
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(answered)
-                    .as("status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks")
+                    .as(
+                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks")
                     .isEqualTo(11);
         }
     }

@@ -77,7 +77,10 @@ class ChunkProtocolTest {
     private void measure(final ChunkMeasurement measurement) {
         measurements++;
         measurement.tier(Tier.PERFORMANCE, 1000, 10, 20, 30).warning(true).peer(9, 150, 2);
-        measurement.disk("a-name-of-more-than-16", -7, 1L << 40).smart(1, 4, 300, 2, 311).link(1_000, 25_000);
+        measurement
+                .disk("a-name-of-more-than-16", -7, 1L << 40)
+                .smart(1, 4, 300, 2, 311)
+                .link(1_000, 25_000);
     }
 
     private KeepAliveDecoder takeKeepAlive() {

@@ -62,7 +62,6 @@ final class PlacementWire implements AutoCloseable {
         return sender(Role.EXTENT_MANAGER, id);
     }
 
-    /** By the newest rules, which a new log has to be raised to. */
     /** From now on, some chunks tell of a fallen link, and some of a failing disk. */
     void tellOfPoorDisks() {
         hasPoorDisks = true;
@@ -77,6 +76,7 @@ final class PlacementWire implements AutoCloseable {
         }
     }
 
+    /** By the newest rules, which a new log has to be raised to. */
     PlacementWire atTheNewestLevel() {
         return at(RulesLevel.NEWEST);
     }

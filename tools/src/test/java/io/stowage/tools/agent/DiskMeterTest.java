@@ -29,7 +29,8 @@ class DiskMeterTest {
     void shouldTellTheVerdictOfADiskThatHasNoWarningBits() {
         assertThat(DiskMeter.warnings(report(Reading.unavailable("ATA"), true)))
                 .isEqualTo(DiskHealthReport.RELIABILITY_DEGRADED);
-        assertThat(DiskMeter.warnings(report(Reading.unavailable("ATA"), false))).isZero();
+        assertThat(DiskMeter.warnings(report(Reading.unavailable("ATA"), false)))
+                .isZero();
         assertThat(DiskMeter.warnings(report(Reading.measured(DiskHealthReport.SPARE_LOW), true)))
                 .isEqualTo(DiskHealthReport.SPARE_LOW);
     }

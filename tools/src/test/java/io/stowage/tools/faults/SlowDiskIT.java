@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.stowage.probe.KernelRoots;
 import io.stowage.faults.FreePorts;
-import io.stowage.probe.FileSystemReport;
-import io.stowage.probe.FileSystemProbe;
 import io.stowage.faults.LoopFileSystem;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.FileSystemReport;
+import io.stowage.probe.KernelRoots;
 import io.stowage.tools.Cli;
 import io.stowage.tools.Program;
 import io.stowage.tools.ServerProcess;
@@ -54,7 +54,14 @@ class SlowDiskIT {
     void shouldSendNewDataElsewhereWithinAMinuteAndBackOnceTheDiskIsMended() throws Exception {
         final Path group = controlGroup();
         final String server = "127.0.0.1:" + FreePorts.inARow(2);
-        open(ServerProcess.start("serve", "--dir", scratch.resolve("server").toString(), "-D", "server.endpoint=" + server, "-D", "admin.endpoint=127.0.0.1:0"))
+        open(ServerProcess.start(
+                        "serve",
+                        "--dir",
+                        scratch.resolve("server").toString(),
+                        "-D",
+                        "server.endpoint=" + server,
+                        "-D",
+                        "admin.endpoint=127.0.0.1:0"))
                 .await("serving cluster ");
         run("config", "set", "EXTENT_BYTES", "1MiB").text();
         final String device = startNode(1, server, group);
@@ -86,7 +93,8 @@ class SlowDiskIT {
 
     private Path controlGroup() {
         try {
-            final Path group = Files.createDirectory(GROUPS.resolve("stowage-test-" + ProcessHandle.current().pid()));
+            final Path group = Files.createDirectory(
+                    GROUPS.resolve("stowage-test-" + ProcessHandle.current().pid()));
             opened.push(() -> Files.delete(group));
             return group;
         } catch (final IOException refused) {
@@ -104,7 +112,11 @@ class SlowDiskIT {
             return abort("no loop devices here: " + refused);
         }
         open(ServerProcess.start(
-                        List.of("sh", "-c", "echo $$ >\"$0\" && exec \"$@\"", group.resolve("cgroup.procs").toString()),
+                        List.of(
+                                "sh",
+                                "-c",
+                                "echo $$ >\"$0\" && exec \"$@\"",
+                                group.resolve("cgroup.procs").toString()),
                         List.of(),
                         Program.present(),
                         Stowage.class.getName(),
@@ -129,7 +141,11 @@ class SlowDiskIT {
     }
 
     private long allocatedMib() {
-        return run("chunk", "show", "1", "--json").json().path("capacityAllocated").asLong() >> 20;
+        return run("chunk", "show", "1", "--json")
+                        .json()
+                        .path("capacityAllocated")
+                        .asLong()
+                >> 20;
     }
 
     private JsonNode disk() {
