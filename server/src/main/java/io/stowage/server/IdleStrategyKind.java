@@ -1,6 +1,7 @@
 package io.stowage.server;
 
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
@@ -42,8 +43,13 @@ public enum IdleStrategyKind {
 
     /** A new strategy of this kind; each thread needs its own. */
     public IdleStrategy create() {
+        return create(() -> false);
+    }
+
+    /** The same for a thread of a host that tells when no client has a session. */
+    IdleStrategy create(final BooleanSupplier isDeserted) {
         return switch (this) {
-            case BACKOFF -> new QuietIdleStrategy();
+            case BACKOFF -> new QuietIdleStrategy(isDeserted);
             case YIELD -> YieldingIdleStrategy.INSTANCE;
             case SPIN -> BusySpinIdleStrategy.INSTANCE;
             case NONE -> NoOpIdleStrategy.INSTANCE;
