@@ -1,8 +1,9 @@
 package io.stowage.bench;
 
+import io.stowage.bench.load.DoorBenchmark;
 import io.stowage.bench.load.LoadBenchmark;
 import io.stowage.bench.load.LoadOptions;
-import io.stowage.bench.load.LoadReport;
+import io.stowage.bench.output.Report;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -14,8 +15,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "load",
         description = "A server over Aeron IPC with its journal on, against an echo of the same bytes, in turns.")
-final class LoadCommand extends BenchmarkCommand<LoadReport> {
+final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int SECONDS = 30;
+    private static final int RATE = 50_000;
     private static final int CHUNKS = 1_000;
     private static final long GARBAGE_COMMANDS = 10_000_000;
     private static final int QUICK_SECONDS = 1;
@@ -27,6 +29,11 @@ final class LoadCommand extends BenchmarkCommand<LoadReport> {
             description = "A second at 100 chunks: shows that everything runs, the times mean nothing.")
     private boolean quick;
 
+    @Option(
+            names = "--door",
+            description = "Compare the ways to one server instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents a request.")
+    private boolean door;
+
     @Option(names = "--seconds", description = "Time of all measurements together (default: 30).")
     private @Nullable Integer seconds;
 
@@ -35,9 +42,8 @@ final class LoadCommand extends BenchmarkCommand<LoadReport> {
 
     @Option(
             names = "--rate",
-            defaultValue = "50000",
-            description = "Commands a second of the open loop (default: ${DEFAULT-VALUE}).")
-    private int rate;
+            description = "Commands a second of the open loop (default: " + RATE + ").")
+    private @Nullable Integer rate;
 
     @Option(
             names = "--window",
@@ -56,7 +62,7 @@ final class LoadCommand extends BenchmarkCommand<LoadReport> {
             names = "--idle",
             description =
                     "What both threads do when there is nothing to do: backoff, yield, spin, none (default: spin, with --quick"
-                            + " yield). A round trip by yield comes in steps of that system call.")
+                            + " yield, with --door backoff). A round trip by yield comes in steps of that system call.")
     private @Nullable String idle;
 
     @Option(
@@ -70,19 +76,26 @@ final class LoadCommand extends BenchmarkCommand<LoadReport> {
     private @Nullable Path histograms;
 
     @Override
-    LoadReport measure(final PrintStream progress) {
-        return LoadBenchmark.run(options(), progress);
+    Report measure(final PrintStream progress) {
+        if (!door) {
+            return LoadBenchmark.run(options(), progress);
+        }
+        if (rate != null || garbageCommands != null || histograms != null) {
+            throw new IllegalArgumentException(
+                    "--rate, --garbage-commands and --histograms do not go with --door; leave them out");
+        }
+        return DoorBenchmark.run(options(), progress);
     }
 
     private LoadOptions options() {
         final int secondsDefault = quick ? QUICK_SECONDS : SECONDS;
         final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
         final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
-        final IdleStrategyKind idleDefault = quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
+        final IdleStrategyKind idleDefault = door ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,
                 chunks == null ? chunksDefault : chunks,
-                rate,
+                rate == null ? RATE : rate,
                 window,
                 garbageCommands == null ? garbageDefault : garbageCommands,
                 idle == null ? idleDefault : IdleStrategyKind.of(idle),

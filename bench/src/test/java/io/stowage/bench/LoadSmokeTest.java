@@ -76,4 +76,42 @@ class LoadSmokeTest {
                         "load-open-loop-echo.hgrm",
                         "load-open-loop.svg");
     }
+
+    @Test
+    void shouldReportTheDoorBesideAeron(@TempDir final Path directory) {
+        final Program program =
+                Program.run("bench", "load", "--door", "--quick", "--json", "--directory", directory.toString());
+
+        assertThat(program.status()).as(program.err()).isZero();
+        final List<String> figures = new ArrayList<>();
+        for (final JsonNode row : program.json().get("figures")) {
+            final String way = row.get("way").asString();
+            final int extents = row.get("extents").asInt();
+            figures.add(way + " " + extents);
+            assertThat(row.get("p50Ns").asLong()).as(row.toString()).isPositive();
+            assertThat(row.get("reserveReplyBytes").asInt())
+                    .as("three chunks for each extent: %s", row)
+                    .isGreaterThan(3 * Integer.BYTES * extents);
+            assertThat(row.path("extentsPerSecond").asDouble(0) > 0)
+                    .as(row.toString())
+                    .isEqualTo(!way.equals("TLS echo"));
+        }
+        assertThat(figures)
+                .containsExactly("Aeron IPC 1", "Aeron UDP 1", "TLS 1", "TLS echo 1", "Aeron IPC 64", "Aeron UDP 64", "TLS 64", "TLS echo 64");
+        assertThat(program.json().get("ratios"))
+                .hasSize(10)
+                .allSatisfy(ratio -> assertThat(ratio.get("median").asDouble())
+                        .isPositive()
+                        .isFinite()
+                        .isBetween(ratio.get("min").asDouble(), ratio.get("max").asDouble()));
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldRefuseOptionsThatTheDoorWouldIgnore() {
+        final Program program = Program.run("bench", "load", "--door", "--rate", "10");
+
+        assertThat(program.status()).isOne();
+        assertThat(program.err()).contains("do not go with --door");
+    }
 }

@@ -66,7 +66,7 @@ public final class Contest {
         return latencies(echo);
     }
 
-    private static Histogram latencies(final List<Sample> samples) {
+    static Histogram latencies(final List<Sample> samples) {
         final Histogram all = Sample.histogram();
         samples.forEach(sample -> all.add(sample.latenciesNs()));
         return all;

@@ -8,15 +8,19 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
+import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +39,7 @@ final class LoadedServer implements AutoCloseable {
     private final IdleStrategyKind idle;
 
     private LoadedServer(
-            final Path directory, final Limits limits, final IdleStrategyKind idle, final boolean isInvoked) {
+            final Path directory, final Limits limits, final IdleStrategyKind idle, final boolean isInvoked, final Consumer<StandaloneServer.Context> further) {
         this.idle = idle;
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
@@ -49,18 +53,41 @@ final class LoadedServer implements AutoCloseable {
                 .livenessTimeoutNs(LIVENESS_NS);
         context.sessions().sessionTimeoutNs(LIVENESS_NS);
         context.journal().syncLevel(SyncLevel.PROCESS);
+        further.accept(context);
         server = StandaloneServer.launch(context);
         invoker = server.invoker();
     }
 
     /** A server whose loop and media driver run on the thread that invokes it. */
     static LoadedServer invoked(final Path directory, final Limits limits, final IdleStrategyKind idle) {
-        return new LoadedServer(directory, limits, idle, true);
+        return new LoadedServer(directory, limits, idle, true, context -> {});
     }
 
     /** A server with threads of its own, as it is by default: one for the loop, one for the media driver. */
     static LoadedServer threaded(final Path directory, final Limits limits, final IdleStrategyKind idle) {
-        return new LoadedServer(directory, limits, idle, false);
+        return new LoadedServer(directory, limits, idle, false, context -> {});
+    }
+
+    /** The same, which also listens on loopback, for Aeron's UDP and for TLS. */
+    static LoadedServer listening(
+            final Path directory, final Limits limits, final IdleStrategyKind idle, final TlsFiles certificate) {
+        return new LoadedServer(directory, limits, idle, false, context -> context.endpoint("localhost:0")
+                .config()
+                .set(Key.TLS_ENDPOINT, "localhost:0")
+                .set(Key.TLS_CERTIFICATE, String.valueOf(certificate.certificate()))
+                .set(Key.TLS_KEY, String.valueOf(certificate.key())));
+    }
+
+    String udpChannel() {
+        return "aeron:udp?endpoint=" + server.endpoint();
+    }
+
+    String tlsChannel() {
+        return "tls:localhost:" + server.tlsPort();
+    }
+
+    UUID clusterId() {
+        return server.clusterId();
     }
 
     /** One step of an invoked server; ends the thread where the server has ended. */
@@ -86,6 +113,14 @@ final class LoadedServer implements AutoCloseable {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, server.clusterId(), idle.create()))
                     .build(shape, FILL_SHARE);
+        }
+    }
+
+    /** Makes one more extent manager known. The server must have its turn. */
+    void addExtentManager(final Aeron aeron, final int em) {
+        try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
+            final SessionCommander commander = new SessionCommander(operator, server.clusterId(), idle.create());
+            commander.require(commander.connectEm(new BenchFleet(commander).as(em)));
         }
     }
 

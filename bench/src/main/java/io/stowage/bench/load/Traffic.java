@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One extent manager's commands, one a message: a reservation of one extent with three thick replicas, then the return of the
+ * One extent manager's commands, one a message: a reservation of extents with three thick replicas, then the return of the
  * oldest grant, in turns, so that space never runs out. Decodes each reply down to the chunk ids; anything but OK ends the run.
  * Commands are numbered without gaps and answered in order. Allocates nothing after its start.
  */
@@ -31,7 +31,8 @@ public final class Traffic {
     /** Open grants beyond which only frees are sent: a stall leaves reservations without their frees. */
     private static final int MANY_GRANTS = 1 << 10;
 
-    private static final int MAX_GRANTS = 1 << 16;
+    private static final int MAX_GRANTS = 1 << 13;
+    private static final int MAX_EXTENTS = 1 << 16;
     private static final long EXTENT_BYTES = 256L << 20;
     private static final int BUFFER_LENGTH = 4_096;
     private static final int LOOKS_BETWEEN_CLOCKS = 1_024;
@@ -39,10 +40,12 @@ public final class Traffic {
 
     private final Link link;
     private final Frames frames;
+    private final int em;
+    private final int extents;
     private final IdleStrategy idle;
     private final Runnable healthCheck;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
-    private final Grants grants = new Grants(MAX_GRANTS);
+    private final Grants grants;
     private final FrameHandler handler = this::onFrame;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
@@ -56,11 +59,20 @@ public final class Traffic {
     private boolean isReservation;
     private long sent;
     private long received;
+    private long grantedExtents;
     private @Nullable UnsafeBuffer reservedFrame;
     private @Nullable UnsafeBuffer freedFrame;
 
-    /** Traffic of a fleet's measured extent manager. */
+    /** Traffic of a fleet's measured extent manager, one extent a command. */
     public Traffic(final Link link, final Frames frames, final IdleStrategy idle, final Runnable healthCheck) {
+        this(link, frames, BenchFleet.MEASURED_EM, 1, idle, healthCheck);
+    }
+
+    /** Traffic of any extent manager, so many extents a command. */
+    Traffic(final Link link, final Frames frames, final int em, final int extents, final IdleStrategy idle, final Runnable healthCheck) {
+        this.em = em;
+        this.extents = extents;
+        this.grants = new Grants(Math.max(MAX_EXTENTS, MAX_GRANTS * extents));
         this.link = link;
         this.frames = frames;
         this.idle = idle;
@@ -150,6 +162,10 @@ public final class Traffic {
         return received;
     }
 
+    long grantedExtents() {
+        return grantedExtents;
+    }
+
     /** Copies of the first reply of each kind, for the echo. */
     public EchoReplies replies() {
         final UnsafeBuffer reservedReply = reservedFrame;
@@ -162,12 +178,12 @@ public final class Traffic {
 
     private void encodeNext() {
         final boolean isOdd = (sent & 1) == 1;
-        isReservation = grants.extents() == 0 || (!isOdd && grants.extents() < MANY_GRANTS);
+        isReservation = grants.extents() == 0 || (!isOdd && grants.extents() < MANY_GRANTS * extents);
         if (isReservation) {
-            reserveLength = frames.reserve(buffer, BenchFleet.MEASURED_EM, 1, EXTENT_BYTES);
+            reserveLength = frames.reserve(buffer, em, extents, EXTENT_BYTES);
             waitingLength = reserveLength;
         } else {
-            freeLength = frames.free(buffer, BenchFleet.MEASURED_EM, EXTENT_BYTES, grants, 1);
+            freeLength = frames.free(buffer, em, EXTENT_BYTES, grants, extents);
             waitingLength = freeLength;
         }
     }
@@ -183,6 +199,7 @@ public final class Traffic {
                         "a reservation was answered " + result + "; the benchmark needs them all granted");
             }
             received++;
+            grantedExtents += extents;
             observer.onReply(correlationId, true);
             if (reservedFrame == null) {
                 reservedFrame = copy(frame, offset, length);

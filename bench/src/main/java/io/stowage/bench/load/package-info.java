@@ -6,6 +6,8 @@
  *  client thread: RttLoop / PipelineLoop / RateLoop -&gt; Traffic -&gt; Link: StowageClient | EchoClient
  *  host thread:   HostThread -&gt; StandaloneServer | EchoServer, whichever has its turn
  * </pre>
+ *
+ * <p>{@link io.stowage.bench.load.DoorBenchmark} sends the same traffic by Aeron's IPC, its UDP and TLS to a server with its own threads.
  */
 @NullMarked
 package io.stowage.bench.load;
