@@ -110,7 +110,8 @@ final class Pem {
         } catch (final AccessDeniedException forbidden) {
             throw new StowageException(file + " may not be read by this user");
         } catch (final IOException unreadable) {
-            throw new StowageException(file + " cannot be read as a PEM file: " + unreadable.getMessage());
+            throw new StowageException(file + " cannot be read as a PEM file (" + unreadable.getMessage()
+                    + "); 'openssl x509 -inform DER -in FILE' turns a binary certificate into one");
         }
     }
 }

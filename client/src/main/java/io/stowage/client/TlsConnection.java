@@ -4,6 +4,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.wire.Framing;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -279,6 +280,9 @@ final class TlsConnection {
         if (!socket.isSecure() && socket.isConnected()) {
             return "it closed the connection before TLS was agreed; it has too many, or the port is not that of its"
                     + " tls.endpoint";
+        }
+        if (error instanceof ConnectException) {
+            return said + "; check that the server runs, and that this is its tls.endpoint";
         }
         return error instanceof EOFException ? "it closed the connection" : said;
     }

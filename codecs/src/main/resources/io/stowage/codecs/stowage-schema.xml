@@ -141,6 +141,7 @@
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
       <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
+      <validValue name="CERTIFICATE_ENDS" description="The certificate of the host's door for TLS ends soon, or has. Found: ms until then; negative: since">14</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>

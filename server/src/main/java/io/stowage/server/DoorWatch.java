@@ -3,6 +3,7 @@ package io.stowage.server;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
+import io.stowage.server.door.TlsDoor;
 import io.stowage.server.session.Refusals.Lockout;
 import io.stowage.server.session.SessionContext;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +26,16 @@ public final class DoorWatch implements AutoCloseable {
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Less than what is left when certbot and cert-manager renew a certificate of 45 days. */
+    private static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
+
     private final SessionContext sessions;
     private final PeriodicTask task;
     private long nextLogNs = System.nanoTime();
     private long nextAccountsNs = nextLogNs;
     private volatile int people;
+    private volatile @Nullable TlsDoor tls;
+    private volatile long certificateLeftMs = Long.MAX_VALUE;
 
     DoorWatch(final SessionContext sessions, final ErrorHandler errorHandler) {
         this.sessions = sessions;
@@ -41,7 +48,20 @@ public final class DoorWatch implements AutoCloseable {
         return this;
     }
 
+    void watch(final TlsDoor door) {
+        tls = door;
+        lookAtCertificate();
+    }
+
+    private void lookAtCertificate() {
+        final TlsDoor door = tls;
+        if (door != null) {
+            certificateLeftMs = door.expiry().toEpochMilli() - System.currentTimeMillis();
+        }
+    }
+
     private void look() {
+        lookAtCertificate();
         final long nowNs = System.nanoTime();
         if (nowNs - nextLogNs >= 0 && logNews()) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
@@ -64,6 +84,9 @@ public final class DoorWatch implements AutoCloseable {
         // One person is whoever runs the server, under the own account or that of a service.
         if (people > 1 && sessions.secrets().isEmpty()) {
             troubles.add(TroubleKind.NO_SECRETS, 0).found = people;
+        }
+        if (certificateLeftMs < CERTIFICATE_NOTICE_MS) {
+            troubles.add(TroubleKind.CERTIFICATE_ENDS, 0).found = certificateLeftMs;
         }
         for (final Lockout lockout : sessions.refusals().lockouts()) {
             final Trouble trouble = troubles.add(TroubleKind.SECRET_REFUSED, lockout.sender());

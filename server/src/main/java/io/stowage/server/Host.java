@@ -33,7 +33,6 @@ public final class Host {
     private final DoorWatch doors;
     private @Nullable AdminServer admin;
     private volatile @Nullable ServerSummary summary;
-    private volatile @Nullable TlsDoor tls;
     private volatile boolean isClosing;
 
     private Host(final HostContext<?> ctx) {
@@ -94,13 +93,15 @@ public final class Host {
         final TlsEndpoint endpoint = ctx.tlsEndpoint();
         if (endpoint != null) {
             final DoorHost behind = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
-            tls = keep(TlsDoor.open(endpoint.address(), behind));
+            final TlsDoor door = keep(TlsDoor.open(endpoint.address(), behind));
+            doors.watch(door);
+            status.tls(door);
         }
     }
 
     /** The door for TLS; null: there is none. */
     public @Nullable TlsDoor tls() {
-        return tls;
+        return status.tls();
     }
 
     /** Makes snapshots from the journal as it grows, unless they are switched off. */

@@ -57,5 +57,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
         root.addAppender(appender);
         root.setLevel(Level.WARN);
         context.getLogger("io.stowage").setLevel(Level.INFO);
+        // Netty warns of each client that breaks off; the door sums them up.
+        context.getLogger("io.netty").setLevel(Level.ERROR);
     }
 }

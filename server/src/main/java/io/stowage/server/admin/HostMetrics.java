@@ -12,6 +12,7 @@ import io.stowage.client.StowageException;
 import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.ChunkMetric.Scope;
+import io.stowage.server.door.TlsDoor;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -42,6 +43,10 @@ final class HostMetrics {
             page.add(Metrics.READY, status.obstacle().isEmpty() ? 1 : 0);
             page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
             page.add(Metrics.OVERFLOWS, (double) status.overflowCount());
+            final TlsDoor tls = status.tls();
+            page.add(Metrics.TLS_CONNECTIONS, tls == null ? 0 : tls.connectionCount());
+            page.add(Metrics.TLS_REFUSED, tls == null ? 0 : (double) tls.refusedCount());
+            page.add(Metrics.TLS_EXPIRY, tls == null ? 0 : (double) tls.expiry().getEpochSecond());
             if (counters != null) {
                 addCounters(page, counters);
             }

@@ -1,6 +1,7 @@
 package io.stowage.server.admin;
 
 import io.stowage.server.ServerCounters;
+import io.stowage.server.door.TlsDoor;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -17,6 +18,7 @@ public final class HostStatus {
     private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
+    private volatile @Nullable TlsDoor tls;
 
     /** A host that begins to start. */
     public HostStatus() {}
@@ -60,6 +62,16 @@ public final class HostStatus {
 
     long overflowCount() {
         return overflowCount.getAsLong();
+    }
+
+    /** The door for TLS, once it is open. */
+    public void tls(final TlsDoor value) {
+        tls = value;
+    }
+
+    /** {@return the door for TLS; null: there is none} */
+    public @Nullable TlsDoor tls() {
+        return tls;
     }
 
     /** The cluster that is served. */

@@ -26,6 +26,21 @@ public final class Metrics {
             "stowage_datagrams_overflowed",
             "datagrams of chunks that Linux dropped because the socket's buffer was full: raise `net.core.rmem_max`");
 
+    static final Metric TLS_CONNECTIONS = host(
+            Metric.Type.GAUGE,
+            "stowage_tls_connections",
+            "connections over [TLS](tls.md) that are open; 0 without that door");
+
+    static final Metric TLS_REFUSED = host(
+            Metric.Type.COUNTER,
+            "stowage_tls_refused",
+            "connections that found no place, or whose handshake of TLS failed: the log has the reason");
+
+    static final Metric TLS_EXPIRY = host(
+            Metric.Type.GAUGE,
+            "stowage_tls_certificate_expiry_timestamp_seconds",
+            "when this host's certificate ends, in seconds since 1970; 0 without that door");
+
     /** Latency. */
     public static final Metric BATCH_TIME = host(
             Metric.Type.HISTOGRAM,

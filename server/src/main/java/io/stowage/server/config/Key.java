@@ -276,8 +276,21 @@ public enum Key {
             "client.connect",
             text(""),
             "Server that the commands speak to: HOST:PORT, ipc, or the members of a cluster as in"
-                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT. Empty: that of the data directory; where none with"
-                    + " a server is named, localhost."),
+                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT; tls:HOST:PORT,... for TLS. Empty: that of the data directory;"
+                    + " where none with a server is named, localhost."),
+    CLIENT_TLS_CA(
+            "client.tls-ca",
+            text(""),
+            "PEM file with the authorities that may vouch for the server over TLS; relative to the data directory. Empty: 'ca.crt'"
+                    + " there, if it exists, else those that Java trusts."),
+    CLIENT_TLS_CERTIFICATE(
+            "client.tls-certificate",
+            text(""),
+            "PEM file with the certificate that is shown in place of a secret. Empty: none."),
+    CLIENT_TLS_KEY(
+            "client.tls-key",
+            text(""),
+            "PEM file with the private key of that certificate. Empty: it is in the same file."),
 
     AGENT_DATA_IP(
             "agent.data-ip",

@@ -184,7 +184,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     void begin(final DoorSession session) {
         final DoorSession before = sessions.get(session.stream);
         if (before != null) {
-            end(before, refusalOf(EndReason.SUPERSEDED));
+            handshakes.tell(this, before, refusalOf(EndReason.SUPERSEDED));
+            forget(before);
         }
         sessions.put(session.stream, session);
         unprovedCount++;
@@ -212,8 +213,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     void end(final DoorSession session, final Refusal why) {
         handshakes.tell(this, session, why);
         forget(session);
-        // Nobody is left for whom the unread bytes would be worth keeping.
-        isClosing |= sessions.isEmpty() && !channel.isWritable();
+        // Whoever goes on sending into it has not read this, and has to feel it.
+        isClosing |= sessions.isEmpty() && session.isOpen();
     }
 
     void endSessions(final Refusal why) {

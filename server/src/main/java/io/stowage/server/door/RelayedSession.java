@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * that the connection does not take stay with the host, whose bounded queue ends the session as that of any slow client.
  */
 final class RelayedSession implements DoorSession.Way, FrameHandler {
+    /** One read may bring thousands of requests: their replies are taken meanwhile, or the host would blame the client for the door. */
+    private static final int DRAIN_INTERVAL = 8;
+
     private final DoorSession session;
     private final AsyncConnect connect;
     private @Nullable StowageClient client;
@@ -93,7 +96,9 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
     @Override
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
         final long result = client == null ? OfferCode.NOT_CONNECTED : client.offer(buffer, offset, length);
-        unanswered += result > 0 ? 1 : 0;
+        if (result > 0 && ++unanswered % DRAIN_INTERVAL == 0) {
+            poll();
+        }
         return result > 0;
     }
 

@@ -52,6 +52,7 @@ public record Diagnosis(List<Finding> findings) {
         RestoreFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
+        DoorFindings.addCertificate(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
         if (seen.status().chunks() == 0) {

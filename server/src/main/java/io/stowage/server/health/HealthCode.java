@@ -40,6 +40,12 @@ public enum HealthCode {
             "run 'stowage init --add-secrets' as the server's user, with its --dir; programs of your own then need their secrets file",
             Level.WARN),
 
+    /** Clients over TLS are about to be locked out. */
+    CERTIFICATE_ENDS(
+            "The certificate of the door for [TLS](tls.md) ends within ten days, or has ended. Of a cluster: the leader's.",
+            "write a new certificate and key over the files of tls.certificate and tls.key, on each member; no restart is needed",
+            Level.WARN),
+
     /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
     /** An extent manager runs, and what it says is not taken. */

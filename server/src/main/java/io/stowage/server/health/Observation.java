@@ -109,7 +109,9 @@ public record Observation(
     }
 
     private static boolean needsNoNames(final TroubleRow trouble) {
-        return trouble.kind() == TroubleKind.SECRET_REFUSED || trouble.kind() == TroubleKind.NO_SECRETS;
+        return trouble.kind() == TroubleKind.SECRET_REFUSED
+                || trouble.kind() == TroubleKind.NO_SECRETS
+                || trouble.kind() == TroubleKind.CERTIFICATE_ENDS;
     }
 
     /** Whether not even an extent of two replicas fits, where there are nodes for one. */

@@ -72,6 +72,21 @@ class AdmissionTest {
     }
 
     @Test
+    void shouldAskOtherMachinesOverTlsForASecretOrACertificate() {
+        final ClientClaim chunk = claim(VERSION, OURS, Role.CHUNK);
+        assertThat(told(withoutSecrets.onTlsRequest(chunk, false))).isEqualTo("NOT_AUTHORISED CREDENTIALS_NEEDED");
+        assertThat(told(withoutSecrets.onTlsRequest(chunk, true))).isEqualTo("in");
+        assertThat(told(withoutSecrets.onTlsProof(chunk, false, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG");
+        assertThat(told(withoutSecrets.onTlsProof(chunk, true, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+                .isEqualTo("in");
+        assertThat(told(withSecrets.onTlsProof(chunk, true, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG");
+        assertThat(told(withSecrets.onTlsProof(chunk, false, NONCE, answer(OURS, Role.CHUNK, RIGHT))))
+                .isEqualTo("in");
+    }
+
+    @Test
     void shouldTellADatagramNothingBeforeItsProof() {
         assertThat(told(withSecrets.onDatagramRequest(claim(OTHER_VERSION, THEIRS, Role.CHUNK), false)))
                 .isEqualTo("MALFORMED PROTOCOL_VERSION" + NO_WORDS);

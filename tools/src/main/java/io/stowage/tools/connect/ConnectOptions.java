@@ -8,7 +8,9 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.MediaContext;
 import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.tools.Stowage;
+import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import java.nio.file.Path;
@@ -47,6 +49,9 @@ public final class ConnectOptions {
             description = "File with the secret of the role. Default: 'secrets' in the data directory, if it is there.")
     private @Nullable Path secretsFile;
 
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
+
     @Option(
             names = "--cluster",
             paramLabel = "UUID",
@@ -83,6 +88,12 @@ public final class ConnectOptions {
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
         final String told = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
+        if (tls.isWanted() || Target.isTls(told)) {
+            final Target doors =
+                    Target.tls(connect == null && !Target.isTls(told) ? ownDoor(told, settings) : told, path);
+            return ServerConnection.overTls(
+                    doors, tls.files(path, settings), timeoutNs, secrets(path, settings), clusterId);
+        }
         final String aeronDirectory = aeronDirectory(path, settings);
         if (told.isEmpty() && directory.isTold() && !MediaDriverProcess.isAlive(aeronDirectory)) {
             directory.requireThere();
@@ -97,6 +108,20 @@ public final class ConnectOptions {
         final String server = told.isEmpty() && directory.isTold() ? Protocol.IPC_CHANNEL : told;
         return ServerConnection.open(
                 Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
+    }
+
+    /** With {@code --tls} alone: the configured server, or this machine's own door. */
+    private static String ownDoor(final String configured, final Settings settings) {
+        if (!settings.string(Key.CLIENT_CONNECT).isEmpty()) {
+            return configured;
+        }
+        final String own = settings.string(Key.TLS_ENDPOINT);
+        if (own.isBlank()) {
+            throw new ToolException("--tls needs the server's door: add --connect HOST:PORT, as in its tls.endpoint");
+        }
+        final TlsEndpoint door = TlsEndpoint.parse(own);
+        return (door.address().getAddress().isAnyLocalAddress() ? new TlsEndpoint("localhost", door.port()) : door)
+                .toString();
     }
 
     /** The configuration of this machine's server or member, or of a client. */

@@ -8,6 +8,8 @@ import io.stowage.client.RollCall;
 import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
@@ -26,7 +28,7 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a server: its media driver over IPC, or a small one of our own over UDP. Shared by all sessions of a process. */
+/** The way to a server: its media driver over IPC, a small one of our own over UDP, or TLS. Shared by all sessions of a process. */
 public final class ServerConnection implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     /** After that long a leader, too, takes a member for silent. */
@@ -39,7 +41,8 @@ public final class ServerConnection implements AutoCloseable {
     private final ClientSecrets secrets;
     private final @Nullable UUID clusterId;
     private final @Nullable OwnDriver driver;
-    private final Aeron aeron;
+    private final @Nullable Aeron aeron;
+    private final @Nullable TlsConnector tls;
     private final Pace pace;
 
     private ServerConnection(
@@ -48,7 +51,8 @@ public final class ServerConnection implements AutoCloseable {
             final ClientSecrets secrets,
             final @Nullable UUID clusterId,
             final @Nullable OwnDriver driver,
-            final Aeron aeron,
+            final @Nullable Aeron aeron,
+            final @Nullable TlsConnector tls,
             final Pace pace) {
         this.target = target;
         this.timeoutNs = timeoutNs;
@@ -56,6 +60,7 @@ public final class ServerConnection implements AutoCloseable {
         this.clusterId = clusterId;
         this.driver = driver;
         this.aeron = aeron;
+        this.tls = tls;
         this.pace = pace;
     }
 
@@ -73,13 +78,24 @@ public final class ServerConnection implements AutoCloseable {
                     .idleStrategy(pace.ofClient())
                     .errorHandler(SILENT)
                     .subscriberErrorHandler(SILENT));
-            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, pace);
+            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, null, pace);
         } catch (final AeronException e) {
             CloseHelper.close(own);
             throw new NoAnswerException(
                     target.name() + " does not answer in " + directory + "; if it is starting, try again in a moment",
                     e);
         }
+    }
+
+    /** Needs no media driver. All chunks of an agent share one connection. */
+    static ServerConnection overTls(
+            final Target target,
+            final TlsFiles files,
+            final long timeoutNs,
+            final ClientSecrets secrets,
+            final @Nullable UUID clusterId) {
+        return new ServerConnection(
+                target, timeoutNs, secrets, clusterId, null, null, new TlsConnector(files), new Pace());
     }
 
     /** Reaches a server of this process: its media driver and channel; to be closed before the server. */
@@ -129,11 +145,16 @@ public final class ServerConnection implements AutoCloseable {
     /** Settings of a new session. */
     public SessionContext newSession(final Role role) {
         final SessionContext session = new SessionContext()
-                .aeron(aeron)
                 .channel(target.channel())
                 .role(role)
                 .connectTimeoutNs(timeoutNs)
                 .errorHandler(SILENT);
+        if (aeron != null) {
+            session.aeron(aeron);
+        }
+        if (tls != null) {
+            session.tls(tls);
+        }
         if (clusterId != null) {
             session.clusterId(clusterId);
         }
@@ -161,6 +182,13 @@ public final class ServerConnection implements AutoCloseable {
 
     /** Says which server did not answer, or refused. */
     public ToolException explain(final StowageException failure) {
+        final String said = String.valueOf(failure.getMessage());
+        if (said.startsWith("no session over TLS")) {
+            // It names each door, and what happened there.
+            return failure.result() == ResultCode.NULL_VAL
+                    ? new NoAnswerException(said, failure)
+                    : new ToolException(said.replace("that authority", "that authority by --tls-ca"), failure);
+        }
         final String message = failure.result() == ResultCode.NULL_VAL
                 ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + " ms; check that it runs and can reach this machine, or raise --timeout"

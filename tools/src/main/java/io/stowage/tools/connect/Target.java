@@ -4,6 +4,7 @@ import io.stowage.client.ServerChannel;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.tools.ToolException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +13,8 @@ import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +49,32 @@ record Target(String channel, @Nullable String aeronDirectory, String name, Path
         }
     }
 
+    /** Whether a server is written as one that is reached over TLS. */
+    static boolean isTls(final String told) {
+        // A host that is called tls has only its port behind it.
+        return told.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
+    }
+
+    /** The doors for TLS of a server or of all members. */
+    static Target tls(final String told, final Path directory) {
+        if (ServerChannel.isCluster(told) || told.equals(IPC) || told.startsWith("aeron:")) {
+            throw new ToolException(
+                    "'" + told + "' is not reached over TLS; name the tls.endpoint of the server, or those"
+                            + " of all members, as in --connect host0,host1,host2");
+        }
+        final String doors = Arrays.stream(
+                        told.strip().replaceFirst("(?i)^tls:", "").split("\\s*[,;\\s]\\s*"))
+                .map(door -> TlsEndpoint.parse(door).toString())
+                .collect(Collectors.joining(","));
+        return new Target("tls:" + doors, null, doors, directory);
+    }
+
     /** Whether all that it names is this machine itself. */
     boolean isLoopback() {
+        if (ServerChannel.isTls(channel)) {
+            return Arrays.stream(name.split(","))
+                    .allMatch(door -> isLoopback(TlsEndpoint.parse(door).host()));
+        }
         final String prefix = "aeron:udp?endpoint=";
         if (ServerChannel.isCluster(channel)) {
             return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1))
@@ -56,7 +83,10 @@ record Target(String channel, @Nullable String aeronDirectory, String name, Path
         if (!channel.startsWith(prefix)) {
             return false;
         }
-        final String host = channel.substring(prefix.length(), Math.max(prefix.length(), channel.lastIndexOf(':')));
+        return isLoopback(channel.substring(prefix.length(), Math.max(prefix.length(), channel.lastIndexOf(':'))));
+    }
+
+    private static boolean isLoopback(final String host) {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (final UnknownHostException elsewhere) {

@@ -1,0 +1,54 @@
+package io.stowage.tools.connect;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.server.config.Key;
+import io.stowage.tools.ToolException;
+import io.stowage.tools.config.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Whether a command speaks over TLS, and with which files. A mixin. */
+final class TlsOptions {
+    @Option(
+            names = "--tls",
+            description =
+                    "Speak over TLS: --connect names the server's tls.endpoint, or those of all members with commas between them.")
+    private boolean isAskedFor;
+
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description =
+                    "Authority that vouches for the server. Default: 'ca.crt' in the data directory, else those that Java trusts.")
+    private @Nullable Path ca;
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show in place of a secret.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, unless that is in the same file.")
+    private @Nullable Path key;
+
+    /** Who names a file for TLS must not be served without it. */
+    boolean isWanted() {
+        return isAskedFor || ca != null || certificate != null || key != null;
+    }
+
+    TlsFiles files(final Path directory, final Settings settings) {
+        final Path told = choose(ca, directory, settings.string(Key.CLIENT_TLS_CA));
+        final Path usual = directory.resolve("ca.crt");
+        final TlsFiles files = new TlsFiles(
+                told == null && Files.exists(usual) ? usual : told,
+                choose(certificate, directory, settings.string(Key.CLIENT_TLS_CERTIFICATE)),
+                choose(key, directory, certificate == null ? settings.string(Key.CLIENT_TLS_KEY) : ""));
+        if (files.key() != null && files.certificate() == null) {
+            throw new ToolException("a key for TLS is named, but no certificate; add --tls-cert FILE");
+        }
+        return files;
+    }
+
+    private static @Nullable Path choose(final @Nullable Path option, final Path directory, final String configured) {
+        return option != null || configured.isBlank() ? option : directory.resolve(configured.strip());
+    }
+}

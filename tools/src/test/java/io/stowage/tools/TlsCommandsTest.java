@@ -1,0 +1,202 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.engine.Limits;
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.StandaloneServer;
+import io.stowage.tools.config.Settings;
+import io.stowage.tools.serve.ServerSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands and an agent against a server whose only open port is that for TLS, with certificates made as the manual says. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TlsCommandsTest {
+    private Path data;
+    private Path elsewhere;
+    private Authority other;
+    private StandaloneServer server;
+    private String door;
+
+    @BeforeAll
+    void launch(@TempDir final Path scratch) throws IOException, InterruptedException {
+        other = new Authority(scratch.resolve("other"));
+        data = scratch.toRealPath().resolve("data");
+        elsewhere = Files.createDirectory(scratch.resolve("elsewhere"));
+        Cli.run("init", "--dir", data.toString()).text();
+        final Matcher blocks =
+                Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(Path.of("../docs/tls.md")));
+        while (blocks.find()) {
+            final Process shell = new ProcessBuilder(
+                            "sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))
+                    .directory(data.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            final String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(shell.waitFor()).as(said).isZero();
+        }
+        Files.copy(data.resolve("ca.crt"), elsewhere.resolve("ca.crt"));
+        final Settings settings = Settings.load(
+                null,
+                Map.of(
+                        "tls.endpoint", "localhost:0",
+                        "tls.client-ca", "ca.crt",
+                        "server.endpoint", "localhost:0",
+                        "admin.endpoint", "localhost:0",
+                        "session.max-sessions", "64",
+                        "session.timeout", "60s",
+                        "session.handshake-timeout", "30s",
+                        "media.liveness-timeout", "60s"));
+        server = StandaloneServer.launch(ServerSettings.context(settings, data).limits(Limits.small()));
+        door = "localhost:" + server.tlsPort();
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.close(server);
+    }
+
+    @Test
+    void shouldServeAnAgentOnOneConnectionAndAnOperatorByCertificate() throws InterruptedException, IOException {
+        final Thread agent = new Thread(() -> run(
+                "agent",
+                "--tls",
+                "--connect",
+                door,
+                "--secrets",
+                data.resolve("secrets.agent").toString(),
+                "--chunks",
+                "3",
+                "--data-ip",
+                "10.9.8.7",
+                "--first-port",
+                "20001"));
+        agent.start();
+        try {
+            final IdleStrategy idle = new SleepingMillisIdleStrategy(200);
+            while (asAda("chunk", "list").text().split("HEALTHY", -1).length <= 3
+                    || !metrics().contains("\nstowage_tls_connections 1.0\n")) {
+                assertThat(agent.isAlive() && !Thread.interrupted()).isTrue();
+                idle.idle();
+            }
+            assertThat(asAda("alloc", "--replicas", "1", "--thick").text()).contains("reserved for extent manager");
+        } finally {
+            agent.interrupt();
+            agent.join();
+        }
+    }
+
+    @Test
+    void shouldWarnBeforeTheCertificateEnds() throws IOException {
+        assertThat(asAda("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate ends in ");
+        assertThat(metrics())
+                .contains("stowage_finding{code=\"CERTIFICATE_ENDS\",level=\"warn\"} 1.0")
+                .containsPattern("\nstowage_tls_certificate_expiry_timestamp_seconds [1-9]");
+    }
+
+    @Test
+    void shouldTakeTheServerAsPeopleWriteIt() {
+        final String secrets = data.resolve("secrets.operator").toString();
+        final String dead = "localhost:" + FreePorts.inARow(1);
+        for (final String written : List.of("tls:" + door, " HTTPS://" + door + "/ ", "TLS:" + dead + ", " + door)) {
+            assertThat(run("pool", "list", "--connect", written, "--secrets", secrets)
+                            .status())
+                    .as(written)
+                    .isZero();
+        }
+        assertThat(run("pool", "list", "--tls", "--secrets", secrets, "-D", "tls.endpoint=0.0.0.0:" + server.tlsPort())
+                        .status())
+                .isZero();
+    }
+
+    @Test
+    void shouldSayWhatIsWrong() throws IOException {
+        assertThat(run("status", "--connect", door, "--tls-ca", other.ca().toString())
+                        .complaint(ExitCode.FAILED))
+                .contains(door, "not of an authority that this client trusts", "--tls-ca");
+        assertThat(run("status", "--tls", "--connect", "127.0.0.1:" + server.tlsPort())
+                        .complaint(ExitCode.FAILED))
+                .contains("not made out to this name");
+        assertThat(run("status", "--tls", "--connect", door).complaint(ExitCode.FAILED))
+                .contains("the proof does not match the secret of OPERATOR");
+        assertThat(run("status", "--connect", door, "--tls-ca", "missing.crt").complaint(ExitCode.FAILED))
+                .contains("there is no file missing.crt");
+        assertThat(run("status", "--tls", "--connect", "cluster:0=a:5710").complaint(ExitCode.FAILED))
+                .contains("is not reached over TLS");
+        assertThat(run("status", "--tls").complaint(ExitCode.FAILED)).contains("add --connect HOST:PORT");
+        assertThat(metrics()).containsPattern("\nstowage_tls_refused_total [1-9]");
+    }
+
+    @Test
+    void shouldReadKeysAsToolsWriteThemAndEditorsSaveThem() throws IOException {
+        final Path folder = other.ca().resolveSibling("");
+        for (final String kind : List.of("rsa:2048", "ed25519", "ec -pkeyopt ec_paramgen_curve:P-384")) {
+            other.openssl("req -x509 -newkey " + kind + " -nodes -subj /CN=a -keyout a.key -out a.crt");
+            other.openssl("pkey -in a.key -out old.key" + (kind.equals("ed25519") ? "" : " -traditional"));
+            new TlsFiles(null, folder.resolve("a.crt"), folder.resolve("old.key")).read();
+        }
+        final String both = "Bag Attributes\n" + Files.readString(folder.resolve("a.key"))
+                + Files.readString(folder.resolve("a.crt"));
+        for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            final Path file =
+                    Files.writeString(folder.resolve("both.pem"), '\uFEFF' + both.replace("\n", " \r\n"), charset);
+            assertThat(new TlsFiles(file, file, null).read()).isNotNull();
+        }
+
+        other.openssl("pkey -in a.key -out locked.key -aes128 -passout pass:word");
+        other.openssl("x509 -in a.crt -outform DER -out a.der");
+        assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), folder.resolve("locked.key"))::read)
+                .hasMessageContaining("has a passphrase");
+        assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), null)::read)
+                .hasMessageContaining("holds no private key");
+        assertThatThrownBy(new TlsFiles(folder.resolve("a.der"), null, null)::read)
+                .hasMessageContaining("a.der")
+                .hasMessageContaining("-inform DER");
+    }
+
+    private Cli.Result asAda(final String... args) {
+        return run(Stream.concat(
+                        Stream.of(args),
+                        Stream.of(
+                                "--connect", door,
+                                "--tls-cert", data.resolve("ada.crt").toString(),
+                                "--tls-key", data.resolve("ada.key").toString()))
+                .toArray(String[]::new));
+    }
+
+    private Cli.Result run(final String... args) {
+        return Cli.run(Stream.concat(Stream.of(args), Stream.of("--dir", elsewhere.toString(), "--timeout", "60"))
+                .toArray(String[]::new));
+    }
+
+    private String metrics() throws IOException {
+        try (InputStream page =
+                URI.create(server.adminUrl() + "/metrics").toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
