@@ -30,7 +30,7 @@ final class Exchange {
     static final Set<String> FIELDS =
             Set.of("command", CLUSTER, SESSION, AFTER, ROLE, SENDER, CORRELATION_ID, INCARNATION);
 
-    private final ScenarioTarget target;
+    private final FrameTarget target;
     private final Memory memory = new Memory();
     private final ReplyReader reader = new ReplyReader();
     private final CommandHeaderEncoder header = new CommandHeaderEncoder();
@@ -39,12 +39,8 @@ final class Exchange {
     private long correlationId;
     private boolean isAgain;
 
-    Exchange(final ScenarioTarget target) {
+    Exchange(final FrameTarget target) {
         this.target = target;
-    }
-
-    ScenarioTarget target() {
-        return target;
     }
 
     Memory memory() {
@@ -145,7 +141,7 @@ final class Exchange {
     /** Appends what was encoded as an entry of the host that has no reply. */
     ObjectNode append(final ScenarioHost host, final int length) {
         host.append(buffer, length);
-        return done();
+        return done(host);
     }
 
     /** Appends what was encoded as an entry of the host and reads the reply. */
@@ -154,7 +150,7 @@ final class Exchange {
     }
 
     /** What stands for a reply where there is none. */
-    ObjectNode done() {
+    static ObjectNode done(final ScenarioTarget target) {
         return JsonNodeFactory.instance.objectNode().put("result", "OK").put("position", target.position());
     }
 

@@ -56,15 +56,15 @@ final class HostCommands {
 
     private static ObjectNode clusterStart(final Fields fields, final Exchange exchange) {
         final UUID cluster = exchange.cluster(fields);
-        final boolean started = exchange.host("'clusterStart'")
-                .start(
-                        cluster.getMostSignificantBits(),
-                        cluster.getLeastSignificantBits(),
-                        fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE));
+        final ScenarioHost host = exchange.host("'clusterStart'");
+        final boolean started = host.start(
+                cluster.getMostSignificantBits(),
+                cluster.getLeastSignificantBits(),
+                fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE));
         if (!started) {
             throw new BadLine("'clusterStart' must be the first command");
         }
-        return exchange.done();
+        return Exchange.done(host);
     }
 
     /** A line has the rows, the entry a bit for each. */

@@ -11,6 +11,12 @@ public final class ScenarioException extends RuntimeException {
         this.line = line;
     }
 
+    /** Of a line that stands alone, and needs no number. */
+    ScenarioException(final String text) {
+        super(text);
+        line = 1;
+    }
+
     /** Which line of the scenario: from 1. */
     public int line() {
         return line;

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
@@ -53,6 +54,7 @@ public final class ScenarioRunner {
     /** Said twice in a row, one of these is a message that came twice. */
     private static final Set<String> DELTAS = Set.of("spaceDelta", "updateProvision", "removeExtents");
 
+    private final ScenarioTarget target;
     private final Exchange exchange;
     private @Nullable ObjectNode lastReply;
     private String lastText = "";
@@ -65,6 +67,7 @@ public final class ScenarioRunner {
      * @param target that answers; stays open.
      */
     public ScenarioRunner(final ScenarioTarget target) {
+        this.target = target;
         exchange = new Exchange(target);
     }
 
@@ -126,7 +129,7 @@ public final class ScenarioRunner {
         }
     }
 
-    private static JsonNode parse(final String text) {
+    static JsonNode parse(final String text) {
         try {
             return JSON.readTree(text);
         } catch (final StreamConstraintsException tooMuch) {
@@ -134,7 +137,10 @@ public final class ScenarioRunner {
                     + " names and values, numbers of 1,000 digits");
         } catch (final JacksonException notJson) {
             final String why = notJson.getOriginalMessage().lines().findFirst().orElse("");
-            throw new BadLine("not JSON at column " + notJson.getLocation().getColumnNr() + ": " + why);
+            final TokenStreamLocation place = notJson.getLocation();
+            // The body of a request may have several lines.
+            throw new BadLine("not JSON at " + (place.getLineNr() > 1 ? "line " + place.getLineNr() + ", " : "")
+                    + "column " + place.getColumnNr() + ": " + why);
         }
     }
 
@@ -170,7 +176,8 @@ public final class ScenarioRunner {
         throw new BadLine("a line needs 'command', 'tick', 'restart', 'verify', 'expect' or 'comment', found " + json);
     }
 
-    private ObjectNode command(final JsonNode json) {
+    /** The command that a line names. */
+    static ScenarioCommand commandOf(final JsonNode json) {
         final JsonNode name = json.get("command");
         final ScenarioCommand command = name.isString() ? COMMANDS.get(name.stringValue()) : null;
         if (command == null) {
@@ -178,6 +185,11 @@ public final class ScenarioRunner {
             throw new BadLine("unknown command " + text
                     + (name.isString() ? NearestName.hint(name.stringValue(), COMMANDS.keySet()) : ""));
         }
+        return command;
+    }
+
+    private ObjectNode command(final JsonNode json) {
+        final ScenarioCommand command = commandOf(json);
         final Fields fields = Fields.of(json, "", command.fields());
         exchange.begin(fields, isAgain && DELTAS.contains(command.name()));
         return command.step().run(fields, exchange);
@@ -185,7 +197,6 @@ public final class ScenarioRunner {
 
     /** Time passes as a server lets it pass, tick by tick; a longer step is a pause of the server. */
     private ObjectNode tick(final Fields fields) {
-        final ScenarioTarget target = exchange.target();
         final long millis = fields.number("tick", 0, LONGEST_TICK_MS);
         final long stepMs = fields.number("step", 1, LONGEST_TICK_MS, DEFAULT_STEP_MS);
         if (millis / stepMs > MAX_TICKS) {
@@ -193,7 +204,7 @@ public final class ScenarioRunner {
                     + "; take a longer 'step'");
         }
         target.tick(millis, stepMs);
-        return exchange.done().put("time", target.timestampMs());
+        return Exchange.done(target).put("time", target.timestampMs());
     }
 
     /** The process ends and starts again; the same log must give the same state. */
@@ -206,7 +217,7 @@ public final class ScenarioRunner {
         if (!fault.isEmpty()) {
             throw new BadLine("not the same after a restart from the " + from + ": " + fault);
         }
-        return exchange.done();
+        return Exchange.done(target);
     }
 
     private ObjectNode verify(final Fields fields) {
@@ -214,6 +225,6 @@ public final class ScenarioRunner {
             throw fields.wrong("verify", "\"sums\"", fields.required("verify"));
         }
         exchange.host("'verify'").verify();
-        return exchange.done();
+        return Exchange.done(target);
     }
 }

@@ -53,16 +53,6 @@ public final class ServerTarget implements ScenarioTarget {
     }
 
     @Override
-    public long clusterHigh() {
-        return 0;
-    }
-
-    @Override
-    public long clusterLow() {
-        return 0;
-    }
-
-    @Override
     public void close() {
         operator.close();
     }

@@ -3,7 +3,7 @@
  *
  * <p>The one form that tests, bug reports and documentation share. Called by the command line and by tests; {@link
  * io.stowage.sim.scenario.ScenarioRunner} is the way in, {@link io.stowage.sim.scenario.ScenarioTarget} the seam to what
- * answers.
+ * answers. {@link io.stowage.sim.scenario.RequestLine} is one line by itself, for JSON over HTTPS.
  */
 @NullMarked
 package io.stowage.sim.scenario;
