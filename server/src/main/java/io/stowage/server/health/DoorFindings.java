@@ -33,7 +33,9 @@ final class DoorFindings {
     private static Concern client(final TroubleRow trouble) {
         final Role role = Role.get((short) trouble.expected());
         return new Concern(
-                role.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                role == Role.NULL_VAL
+                        ? "client"
+                        : role.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 // Members speak with their number plus one.
                 role == Role.MEMBER ? trouble.subject() - 1 : trouble.subject(),
                 trouble.text().replaceAll("\\p{Cc}", "?"),

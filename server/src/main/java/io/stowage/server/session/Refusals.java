@@ -42,7 +42,7 @@ public final class Refusals {
     /** The newest refusal of a kind, and how many there were since the log was told. */
     private record News(ClientClaim claim, String address, Refusal refusal, long count) {
         String line() {
-            return "refused " + claim.role()
+            return "refused " + (claim.role() == Role.NULL_VAL ? "a client" : claim.role())
                     + (claim.sender() == 0 ? "" : " " + Integer.toUnsignedString(claim.sender()))
                     + (address.isEmpty() ? "" : " from " + address)
                     + (count == 1 ? "" : " and " + (count - 1) + " more")

@@ -10,6 +10,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.door.HttpsDoor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -31,6 +32,7 @@ public final class ServerSettings {
                 .directory(directory)
                 .limits(limitsOfOne(settings, directory))
                 .datagramPort(datagramPort(settings))
+                .https(HttpsDoor::new)
                 .admin(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
@@ -58,6 +60,7 @@ public final class ServerSettings {
                 .directory(directory)
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
+                .https(HttpsDoor::new)
                 .memberId(member == null ? member(settings) : member);
         context.admin(AdminEndpoint.of(
                 settings, context.members().member(context.memberId()).ingress()));
