@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -44,7 +45,7 @@ final class TlsConnection {
     private int nextStream;
     private boolean hasSentSincePoll;
     private volatile boolean isOfCertificates;
-    private volatile long heardCount;
+    private final AtomicLong heardCount = new AtomicLong();
     private volatile @Nullable String failure;
 
     /** The frames of one session. Belongs to that session's thread. */
@@ -92,7 +93,7 @@ final class TlsConnection {
 
         /** Grows whenever something arrives on the connection, for whichever stream. */
         long heardCount() {
-            return heardCount;
+            return heardCount.get();
         }
 
         /** Ends the connection for all its streams. */
@@ -176,7 +177,7 @@ final class TlsConnection {
             ended = e;
         }
         if (in.position() > before) {
-            heardCount = heardCount + 1;
+            heardCount.incrementAndGet();
             sortFrames();
         }
         if (ended != null) {
@@ -212,12 +213,11 @@ final class TlsConnection {
         }
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // The view wraps the whole array.
     private void flush() {
         if (failure != null || outLength == 0) {
             return;
         }
-        if (outView.array() != out.byteArray()) {
+        if (outView.capacity() != out.capacity()) {
             outView = ByteBuffer.wrap(out.byteArray());
         }
         try {

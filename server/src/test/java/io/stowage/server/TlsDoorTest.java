@@ -30,6 +30,7 @@ import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsDoor;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -122,7 +123,7 @@ class TlsDoorTest {
 
                 // then
                 chunks.await(() -> em.poll() >= 0
-                        && operator.space().stream().mapToLong(SpaceRow::thick).sum() == 3L * extents << 20);
+                        && operator.space().stream().mapToLong(SpaceRow::thick).sum() == (3L * extents) << 20);
                 assertThat(granted[0]).isEqualTo(extents);
             }
         }
@@ -309,13 +310,14 @@ class TlsDoorTest {
     void shouldAnswerAllOfALongPipelineInOrder() {
         try (StowageClient client = StowageClient.connect(session(server, Role.OPERATOR))) {
             final FrameBuilder frames = new FrameBuilder().as(server.clusterId(), Role.OPERATOR, 0);
+            final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
             final long[] answered = {0};
             UnsafeBuffer next = frames.statusQuery();
             while (answered[0] < 5_000) {
                 while (frames.lastCorrelationId() - answered[0] < 1_000 && client.offer(next, 0, next.capacity()) > 0) {
                     next = frames.statusQuery();
                 }
-                client.poll((buffer, offset, length) -> {
+                final int work = client.poll((buffer, offset, length) -> {
                     assertThat(new ReplyHeaderDecoder()
                                     .wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
                                     .correlationId())
@@ -323,7 +325,7 @@ class TlsDoorTest {
                     return true;
                 });
                 assertThat(client.lossText()).isEmpty();
-                Thread.yield();
+                idle.idle(work);
             }
         }
     }
@@ -335,8 +337,8 @@ class TlsDoorTest {
             for (int i = 0; i < 10_000; i++) {
                 final Socket socket = new Socket();
                 idle.add(socket);
-                socket.bind(new InetSocketAddress("127.0.1." + (1 + i % 20), 0));
-                socket.connect(new InetSocketAddress("127.0.0.1", server.tlsPort()));
+                socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.1." + (1 + i % 20)), 0));
+                socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.tlsPort()));
             }
             await(() -> door(server).refusedCount() > 0 && door(server).connectionCount() > 1_000);
             assertThat(door(server).connectionCount()).isLessThanOrEqualTo(1_024 + 8);
@@ -352,7 +354,7 @@ class TlsDoorTest {
         ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(4)).handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(2));
         final StandaloneServer impatient = StandaloneServer.launch(ctx);
         try (impatient;
-                Socket mute = new Socket("localhost", impatient.tlsPort());
+                Socket mute = new Socket(InetAddress.getLoopbackAddress(), impatient.tlsPort());
                 StowageClient polled = StowageClient.connect(session(impatient, Role.OPERATOR));
                 StowageClient asleep = StowageClient.connect(session(impatient, Role.OPERATOR))) {
             await(() -> polled.poll((frame, offset, length) -> true) >= 0

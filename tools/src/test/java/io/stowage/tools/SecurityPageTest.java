@@ -20,7 +20,7 @@ class SecurityPageTest {
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test(\\.\\w+)?)`");
     private static final Pattern METHOD = Pattern.compile("void (should\\w+)\\(");
     private static final String HEADING = "| who | sees | may ask | can use up | shown by |";
-    private static final int DOORS = 4;
+    private static final int DOORS = 6;
 
     @Test
     void shouldNameTestsThatExist() throws IOException {

@@ -24,6 +24,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.agrona.CloseHelper;
@@ -73,7 +74,7 @@ public final class TlsDoor implements AutoCloseable {
     private String lastRefusal = "";
     private long loggedCount;
     private long nextLogNs = System.nanoTime();
-    private volatile long refusedCount;
+    private final AtomicLong refusedCount = new AtomicLong();
     private volatile int connectionCount;
     private volatile int port;
     private volatile boolean isClosed;
@@ -119,7 +120,7 @@ public final class TlsDoor implements AutoCloseable {
 
     /** Connections that found no place, or whose TLS failed. */
     public long refusedCount() {
-        return refusedCount;
+        return refusedCount.get();
     }
 
     /** When the door's certificate ends. */
@@ -167,7 +168,7 @@ public final class TlsDoor implements AutoCloseable {
     }
 
     private void refuse(final Channel channel, final String why) {
-        refusedCount = refusedCount + 1;
+        refusedCount.incrementAndGet();
         lastRefusal = channel.remoteAddress() + ": " + why;
         final var _ = channel.close();
     }
@@ -272,13 +273,13 @@ public final class TlsDoor implements AutoCloseable {
         connections.closeStrangers(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
         frames.tick();
         connectionCount = connections.size();
-        if (refusedCount > loggedCount && nowNs - nextLogNs >= 0) {
+        if (refusedCount() > loggedCount && nowNs - nextLogNs >= 0) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
             LOGGER.warn(
                     "connections refused before TLS was agreed: {}; the last from {}",
-                    refusedCount - loggedCount,
+                    refusedCount() - loggedCount,
                     lastRefusal);
-            loggedCount = refusedCount;
+            loggedCount = refusedCount();
         }
     }
 
