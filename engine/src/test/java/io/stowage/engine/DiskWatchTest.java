@@ -119,15 +119,16 @@ class DiskWatchTest {
     }
 
     @Test
-    void shouldNotHoldAStaleLatencyAgainstADisk() {
+    void shouldLetAMendedDiskRecoverThroughNoise() {
         fleet(10, 0);
         takes(1, 20 * FAST);
         periods(3);
-        takes(1, 2 * FAST);
-        periods(1);
-
-        takes(1, FAST);
-        periods(6);
+        for (int i = 0; i < 6; i++) {
+            takes(1, 2 * FAST);
+            periods(1);
+            takes(1, FAST);
+            periods(1);
+        }
 
         assertThat(scores()).isEmpty();
     }

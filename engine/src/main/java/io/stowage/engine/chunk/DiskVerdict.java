@@ -17,7 +17,7 @@ import io.stowage.engine.state.DiskTable.Field;
  * </pre>
  *
  * The worst counts, after three bad periods in a row. The score is whole again after a good minute, twice as long after each recovery within a day. A disk between 2 and 4
- * times as slow is neither good nor bad, and keeps its score.
+ * times as slow is neither good nor bad: it keeps its score, and the good time that it has gathered.
  */
 final class DiskVerdict {
     static final int DOUBTFUL = 50;
@@ -54,7 +54,9 @@ final class DiskVerdict {
         if (count(chunk, Field.BAD_PERIODS, ailment != Ailment.NONE) >= BAD_PERIODS) {
             deserves(chunk, ailment, score);
         }
-        recover(chunk, ailment == Ailment.NONE && factor < GOOD_FACTOR);
+        if (ailment != Ailment.NONE || factor < GOOD_FACTOR) {
+            recover(chunk, ailment == Ailment.NONE);
+        }
     }
 
     /** Nothing is held against a chunk any more. */

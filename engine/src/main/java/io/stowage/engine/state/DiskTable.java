@@ -47,7 +47,7 @@ public final class DiskTable extends RowTable {
         BAD_PERIODS,
         /** Periods in a row in which it was hardly usable. */
         SEVERE_PERIODS,
-        /** Periods in a row in which nothing was wrong, while that matters. */
+        /** Good periods since the last bad one, while that matters. */
         GOOD_PERIODS,
         /** How often it has recovered lately. */
         RECOVERIES,
