@@ -47,6 +47,7 @@
     <ascii-table.version>1.12.1</ascii-table.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <axe-core.version>4.10.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <error-prone.version>2.52.0</error-prone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -56,6 +57,7 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <lit-html.version>3.3.1</lit-html.version>
     <logback.version>1.6.6</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
     <oshi.version>7.5.0</oshi.version>
@@ -269,6 +271,30 @@
           <exclusion>
             <groupId>org.glassfish.jaxb</groupId>
             <artifactId>jaxb-runtime</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <exclusions>
+          <!-- Declarations for TypeScript. -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe-core.version}</version>
+        <exclusions>
+          <!-- Tests take only axe.min.js from it. -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

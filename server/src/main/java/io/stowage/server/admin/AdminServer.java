@@ -1,5 +1,6 @@
 package io.stowage.server.admin;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
@@ -9,6 +10,8 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.stowage.server.health.Figures;
 import io.stowage.server.http.Answer;
+import io.stowage.server.http.HostNames;
+import java.util.stream.Stream;
 import io.stowage.server.http.HttpPort;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.Route;
@@ -25,11 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The admin port: metrics for Prometheus, and what a supervisor asks. Serves from before the journal is replayed until the host has ended, on threads of its own.
+ * The admin port: metrics for Prometheus, what a supervisor asks, and the pages that its settings bring. Serves from before the journal is replayed until the host has ended, on threads of its own.
  * Only reads, and asks nobody who he is: it listens on this machine unless told otherwise.
  */
 public final class AdminServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
+    private static final Answer UNKNOWN_HOST = Answer.text(
+            HTTP_FORBIDDEN, "this page is not served under that host name; ask by localhost or an address, or add the name to admin.host-names\n");
 
     private final HttpPort port;
 
@@ -37,7 +42,7 @@ public final class AdminServer implements AutoCloseable {
         port = new HttpPort(
                 "stowage-admin",
                 settings.address(),
-                routes(status, settings.version()),
+                routes(status, settings),
                 SystemNanoClock.INSTANCE,
                 line -> LOGGER.warn("admin port: {}", line));
     }
@@ -66,7 +71,8 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    private static Map<String, Route> routes(final HostStatus status, final String version) {
+    private static Map<String, Route> routes(final HostStatus status, final AdminSettings settings) {
+        final String version = settings.version();
         final HostMetrics metrics = new HostMetrics(status, version);
         final Map<String, Route> routes = new LinkedHashMap<>();
         routes.put("/metrics", scraped(() -> withJvm(registry(metrics.ofAll()))));
@@ -76,7 +82,12 @@ public final class AdminServer implements AutoCloseable {
         routes.put("/version", Route.quick(request -> version(status, version)));
         final Answer index =
                 Answer.text(HTTP_OK, "stowage " + version + '\n' + String.join("\n", routes.keySet()) + '\n');
-        routes.put("/", Route.quick(request -> index));
+        final HostNames names = new HostNames(Stream.concat(Stream.of(settings.host()), settings.hostNames().stream()).toList());
+        settings.pages()
+                .apply(new HostView(status))
+                .forEach((path, page) -> routes.put(path, page.unless(request -> names.allow(request) ? null : UNKNOWN_HOST)));
+        // Programs that ask for the root go on getting the list of paths, by whatever name they ask.
+        routes.merge("/", Route.quick(request -> index), (page, list) -> page.unless(request -> request.header("accept").contains("text/html") ? null : index));
         return routes;
     }
 

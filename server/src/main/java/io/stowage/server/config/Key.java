@@ -80,8 +80,12 @@ public enum Key {
     ADMIN_ENDPOINT(
             "admin.endpoint",
             text("localhost"),
-            "Where metrics, health and readiness are served over HTTP: HOST or HOST:PORT. Without a port it is the number of the server's own, which TCP has"
+            "Where the console, metrics and readiness are served over HTTP: HOST or HOST:PORT. Without a port it is the number of the server's own, which TCP has"
                     + " free. 'none': nowhere."),
+    ADMIN_HOST_NAMES(
+            "admin.host-names",
+            text(""),
+            "Names by which browsers may ask for the console, such as a proxy's, with commas between. Addresses, localhost and the endpoint's host always may."),
 
     SESSION_TIMEOUT(
             "session.timeout",

@@ -222,7 +222,7 @@ public record Diagnosis(List<Finding> findings) {
                 .naming(
                         "NODE",
                         silent.stream()
-                                .map(chunk -> seen.fleet().nodeName(chunk.node()))
+                                .map(chunk -> Finding.inCommand(seen.fleet().nodeName(chunk.node()), chunk.node()))
                                 .distinct()
                                 .toList()));
     }

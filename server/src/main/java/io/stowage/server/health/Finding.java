@@ -20,13 +20,18 @@ public record Finding(HealthCode code, Level level, String summary, List<Concern
     public Finding {
         concerns = List.copyOf(concerns);
         hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
-        hint = named(hint, "NODE", only(concerns, "node", Concern::name));
+        hint = named(hint, "NODE", only(concerns, "node", node -> inCommand(node.name(), node.id())));
         hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
     }
 
     /** With the hint of its code. */
     public Finding(final HealthCode code, final Level level, final String summary, final List<Concern> concerns) {
         this(code, level, summary, concerns, code.hint());
+    }
+
+    /** People copy commands: a name that a shell would read otherwise, or the command as an option or a number, gives way to the id. */
+    static String inCommand(final String name, final int id) {
+        return name.matches("[A-Za-z_][\\w.:-]*|\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f:.]+") ? name : Integer.toUnsignedString(id);
     }
 
     private static List<String> only(

@@ -106,7 +106,7 @@ final class LeavingFindings {
                 && !isDiskGone
                 && node.chunks() == lost.size()
                 && lost.stream().allMatch(chunk -> chunk.node() == node.node())) {
-            final String name = seen.fleet().nodeName(node.node());
+            final String name = Finding.inCommand(seen.fleet().nodeName(node.node()), node.node());
             return "start the node again; or 'stowage node replace " + name
                     + "' if another takes its place, 'stowage node remove " + name + "' if none does";
         }

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -193,14 +194,15 @@ public final class HttpPort implements AutoCloseable {
         if (route == null) {
             return Answer.text(HTTP_NOT_FOUND, "nothing here; / lists what there is\n");
         }
-        if (!route.isSlow()) {
-            return make(route, request);
+        final Answer atOnce = make(route.atOnce(), request);
+        if (atOnce != null) {
+            return atOnce;
         }
-        if (isBeyondShare(connection)) {
+        if (isBeyondShare(connection, route.maxWaiting())) {
             return Answer.text(HTTP_UNAVAILABLE, "too many requests wait for this page; try again\n");
         }
         makers.computeIfAbsent(request.path(), this::newMaker).execute(() -> {
-            final Answer page = make(route, request);
+            final Answer page = make(route.page()::apply, request);
             later(() -> serve(connection, page));
         });
         return null;
@@ -213,19 +215,19 @@ public final class HttpPort implements AutoCloseable {
                 .factory());
     }
 
-    private boolean isBeyondShare(final Connection asking) {
+    private boolean isBeyondShare(final Connection asking, final int maxWaiting) {
         final List<Connection> waiting = connections.stream()
                 .filter(each -> each.state() == State.WAITING && each.path().equals(asking.path()))
                 .toList();
         final long ofCaller = waiting.stream()
                 .filter(each -> each.caller().equals(asking.caller()))
                 .count();
-        return waiting.size() > MAX_WAITING || ofCaller > MAX_WAITING_OF_CALLER;
+        return waiting.size() > maxWaiting || ofCaller > MAX_WAITING_OF_CALLER;
     }
 
-    private Answer make(final Route route, final Request request) {
+    private @Nullable Answer make(final Function<Request, @Nullable Answer> page, final Request request) {
         try {
-            return route.page().apply(request);
+            return page.apply(request);
         } catch (final RuntimeException | Error e) {
             later(() -> complain(request.path() + " could not be made: " + e));
             return Answer.text(HTTP_INTERNAL_ERROR, "the page could not be made; the server's log says why\n");

@@ -2,6 +2,9 @@ package io.stowage.server.http;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,12 +52,26 @@ public record Request(String method, String path, String query, Map<String, Stri
         }
     }
 
+    /** By its name in lower case; empty where there is none. */
+    public String header(final String name) {
+        return headers.getOrDefault(name, "");
+    }
+
+    /** The first value of a parameter of the query, decoded as a form's; empty where there is none. */
+    public String parameter(final String name) {
+        return Stream.of(query.split("&", -1))
+                .filter(pair -> pair.startsWith(name + '='))
+                .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8))
+                .findFirst()
+                .orElse("");
+    }
+
     boolean isHead() {
         return method.equals("HEAD");
     }
 
     boolean acceptsGzip() {
-        return headers.getOrDefault("accept-encoding", "")
+        return header("accept-encoding")
                 .matches("(?i).*\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$)).*");
     }
 }

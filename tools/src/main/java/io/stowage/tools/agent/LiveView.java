@@ -80,6 +80,9 @@ final class LiveView {
                 + Text.duration((long) (elapsedSeconds * 1_000)) + "   Ctrl-C ends it");
         terminal.line("server  " + server.context().directory() + "   shared memory"
                 + (server.endpoint() == null ? "" : " and UDP " + server.endpoint()));
+        if (server.adminUrl() != null) {
+            terminal.line("console " + server.adminUrl() + '/');
+        }
         terminal.line("log     position " + Text.count(status.position()) + "   " + Text.count(status.commands())
                 + " commands");
         terminal.line("space   " + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());

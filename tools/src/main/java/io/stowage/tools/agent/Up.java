@@ -142,6 +142,7 @@ public final class Up implements Runnable {
         terminal.line("Allocate from another shell: stowage alloc --replicas 3 --thick --count 10" + dir);
         terminal.line("Look at it:                  stowage status" + dir + "    Ctrl-C here ends it.");
         if (adminUrl != null) {
+            terminal.line("Console in a browser:        " + adminUrl + '/');
             terminal.line("Metrics for Prometheus:      " + adminUrl + "/metrics");
         }
         terminal.flush();

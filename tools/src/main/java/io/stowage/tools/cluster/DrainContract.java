@@ -26,12 +26,12 @@ final class DrainContract {
     private final Optional<String> lack;
     private final boolean isByNode;
 
-    private DrainContract(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
+    private DrainContract(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks, final boolean areAll) {
         this.fleet = fleet;
         this.chunks = List.copyOf(chunks);
         final boolean isSteered = Moves.areSteered(state);
         // To the server an empty set is that of all chunks which leave.
-        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(chunks) : List.of();
+        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(areAll ? List.of() : chunks) : List.of();
         isByNode = state.config().stream().anyMatch(row -> row.key() == ConfigKey.MIN_SPREAD && row.value() != 0);
         lack = isSteered
                 ? rows.stream().filter(row -> !row.feasible()).findFirst().map(this::lack)
@@ -40,7 +40,12 @@ final class DrainContract {
 
     /** Below level 3 of the rules it knows only what is lacking, by sums. */
     static DrainContract of(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
-        return new DrainContract(state, fleet, chunks);
+        return new DrainContract(state, fleet, chunks, false);
+    }
+
+    /** Of all chunks that are being removed, which the question need not list. */
+    static DrainContract ofAll(final BlockingQueries state, final Fleet fleet, final Collection<Integer> leaving) {
+        return new DrainContract(state, fleet, leaving, true);
     }
 
     /** What is lacking, and what helps; none where it is feasible. */
@@ -93,18 +98,20 @@ final class DrainContract {
                                 .collect(Collectors.joining());
     }
 
-    void addTo(final Lines lines) {
-        lines.gap()
-                .add(
-                        "drain",
-                        Text.count(chunks.size(), "chunk")
+    /** As in {@code 8 chunks on n1, n2}. */
+    String what() {
+        return Text.count(chunks.size(), "chunk")
                                 + (chunks.isEmpty()
                                         ? ""
                                         : " on "
                                                 + Lines.some(chunks.stream()
                                                         .map(chunk -> fleet.nodeName(fleet.nodeOf(chunk)))
                                                         .distinct()
-                                                        .toList())));
+                                                        .toList()));
+    }
+
+    void addTo(final Lines lines) {
+        lines.gap().add("drain", what());
         if (rows.isEmpty()) {
             lines.add("feasible", lack.map(text -> "no: " + text).orElse("yes"));
         }

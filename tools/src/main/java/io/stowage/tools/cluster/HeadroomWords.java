@@ -31,18 +31,20 @@ final class HeadroomWords {
         if (loss == null) {
             return List.of(head + losable(row, isMore), INDENT + kept(row));
         }
-        if (row.allocatedBytes() == 0) {
-            lines.add(head + "nothing is stored yet");
-        } else if (loss.isWhole() || row.chunks() < 2) {
-            lines.add(head + losable(row, isMore));
-        } else if (PoolRoom.isLosable(row)) {
-            lines.add(head + losable(row, isMore));
-            lines.add(INDENT + loss.text(isMore));
-        } else {
-            lines.add(head + loss.text(isMore));
-        }
+        loss(row, loss, isMore).forEach(words -> lines.add((lines.isEmpty() ? head : INDENT) + words));
         lines.add(INDENT + PoolRoom.taken(row));
         return lines;
+    }
+
+    /** What may be lost, and what would become of the worst loss where not all of it can be rebuilt. */
+    static List<String> loss(final HeadroomRow row, final WorstLoss loss, final boolean isMore) {
+        if (row.allocatedBytes() == 0) {
+            return List.of("nothing is stored yet");
+        }
+        if (loss.isWhole() || row.chunks() < 2) {
+            return List.of(losable(row, isMore));
+        }
+        return PoolRoom.isLosable(row) ? List.of(losable(row, isMore), loss.text(isMore)) : List.of(loss.text(isMore));
     }
 
     /** How many extents fit, and what room of a host has no partners. */
@@ -55,7 +57,8 @@ final class HeadroomWords {
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
-    static String losable(final HeadroomRow row, final boolean isMore) {
+    /** As in {@code 1 rack} and {@code 7 nodes}, the largest kind first. */
+    static List<String> losableWays(final HeadroomRow row) {
         final List<String> ways = new ArrayList<>();
         add(ways, row.losableZones(), "zone");
         add(ways, row.losableRacks(), "rack");
@@ -64,6 +67,11 @@ final class HeadroomWords {
         }
         add(ways, row.losableNodes(), "node");
         add(ways, row.losableChunks(), "chunk");
+        return ways;
+    }
+
+    static String losable(final HeadroomRow row, final boolean isMore) {
+        final List<String> ways = losableWays(row);
         if (!ways.isEmpty()) {
             return "you can lose " + (isMore ? ways.getFirst().replaceFirst(" ", " more ") : ways.getFirst())
                     + join(ways) + (ways.size() == 1 ? "" : ",") + " and all can be rebuilt"

@@ -188,7 +188,7 @@ record Recovery(
         return parts.isEmpty() ? "nobody would rebuild its segments" : String.join("; ", parts);
     }
 
-    private String missingByRedundancy() {
+    String missingByRedundancy() {
         final List<String> parts = new ArrayList<>();
         add(parts, sum(RecoveryRow::missingAtRisk), "may lose no other one");
         add(parts, sum(RecoveryRow::missingOneLeft), "may lose one more");
@@ -202,7 +202,7 @@ record Recovery(
         }
     }
 
-    private String timeLeft() {
+    String timeLeft() {
         if (sum(RecoveryRow::waitingForSpace) >= Math.max(1, sum(RecoveryRow::missing))) {
             return "without end: all of them wait for space, a separate domain or a chunk to read from";
         }

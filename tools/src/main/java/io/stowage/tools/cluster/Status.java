@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Command;
 /** Health at a glance. */
 @Command(name = "status", description = "Health and space of the cluster at a glance.")
 public final class Status extends ListCommand {
+    static final String REFUSING = "none is given out until the server's own disk has room again";
+
     private static final int BAR_WIDTH = 30;
     private static final int WIDTH = 80;
 
@@ -39,7 +42,10 @@ public final class Status extends ListCommand {
 
     @Override
     protected Page page(final BlockingOperator operator) {
-        final Observation seen = observe(operator);
+        return page(operator, observe(operator));
+    }
+
+    static Page page(final BlockingQueries operator, final Observation seen) {
         final ClusterStatus status = seen.status();
         final List<HeadroomRow> headroom = seen.headroom();
         final List<UsableRoomRow> usable = operator.usableRoom();
@@ -79,7 +85,7 @@ public final class Status extends ListCommand {
     }
 
     /** Free room of no use, where it is worth a word: in the order of the headroom's rows. */
-    private static List<String> stranded(final BlockingOperator operator, final List<UsableRoomRow> usable) {
+    private static List<String> stranded(final BlockingQueries operator, final List<UsableRoomRow> usable) {
         final List<NodeRow> nodes =
                 usable.stream().allMatch(row -> row.strandedNode() == 0) ? List.of() : operator.nodes();
         return usable.stream()
@@ -120,7 +126,7 @@ public final class Status extends ListCommand {
         if (fullDisk != null) {
             lines.add(
                     isRefusing
-                            ? "room      none is given out until the server's own disk has room again"
+                            ? "room      " + REFUSING
                             : "room      is given out only while the members' own disks last");
         }
         for (int i = 0; i < headroom.size(); i++) {

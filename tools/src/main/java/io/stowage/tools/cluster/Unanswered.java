@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out what can be known where no session is to be had. A member without a majority is in an election, and has closed its port for
  * clients. Its archive's port stays open: whether a stream to it connects tells it from a dead member. Nothing is sent on that stream.
  */
-final class Unanswered {
+public final class Unanswered {
     private Unanswered() {}
 
     /**
@@ -55,12 +56,28 @@ final class Unanswered {
         final Map<Integer, String> hosts =
                 isOfThem ? MemberListFile.read(directory).hosts() : Map.of();
 
+        return diagnose(connection, members, hosts, () -> isOfThem ? note(directory, settings) : "", why);
+    }
+
+    /**
+     * Of a cluster whose members are known. Takes as long as a roll call.
+     *
+     * @param hosts by member, where the member list has it.
+     * @param note  what a member on this machine adds; empty: nothing.
+     */
+    public static Diagnosis diagnose(
+            final ServerConnection connection,
+            final MemberEndpoints members,
+            final Map<Integer, String> hosts,
+            final Supplier<String> note,
+            final String why) {
+        final SessionContext session = connection.newSession(Role.OPERATOR);
         final Map<Integer, Long> streams = openStreams(session.aeron(), members, hosts);
         final List<MemberAnswer> answers = connection.rollCall(hosts);
         final Set<Integer> running = members.ids().stream()
                 .filter(id -> isConnected(session.aeron(), streams.get(id)))
                 .collect(Collectors.toSet());
-        return Silence.ofAll(answers, running, isOfThem ? note(directory, settings) : "", why);
+        return Silence.ofAll(answers, running, note.get(), why);
     }
 
     /** By member, the registration of a stream to its archive. They go with the connection. */

@@ -12,6 +12,7 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.output.Progress;
+import io.stowage.tools.console.Console;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -141,8 +142,8 @@ final class DemoRun {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
                 .endpoint("")
-                .limits(Limits.defaults())
-                .admin(admin);
+                .limits(Limits.defaults());
+        context.admin(Console.on(admin, context));
         context.media().termBufferLength(TERM_BYTES);
         context.sessions().responseTermBufferLength(RESPONSE_TERM_BYTES);
         return context;

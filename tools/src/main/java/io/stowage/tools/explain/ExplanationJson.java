@@ -33,8 +33,20 @@ final class ExplanationJson {
     Map<String, @Nullable Object> page() {
         final List<Object> items = new ArrayList<>();
         for (int i = 0; i < explanation.items().size(); i++) {
-            items.add(item(explanation.items().get(i), i));
+            final Item item = explanation.items().get(i);
+            final Map<String, @Nullable Object> json = item(item, i);
+            json.put("extents", item.extents().stream().map(extent -> extent(item, extent)).toList());
+            items.add(json);
         }
+        return page(items);
+    }
+
+    /** Of the one item that has ways out, and without its extents: those may take megabytes. */
+    Map<String, @Nullable Object> brief() {
+        return page(explanation.items().isEmpty() ? List.of() : List.of(item(explanation.items().get(number), number)));
+    }
+
+    private Map<String, @Nullable Object> page(final List<Object> items) {
         return Json.object(
                 "position", explanation.position(),
                 "time", explanation.timestampMs(),
@@ -81,11 +93,7 @@ final class ExplanationJson {
                                         .toList()
                                 : List.of(),
                 "sources", item.sources(),
-                "slots", item.slots() == null ? null : slots(item.slots()),
-                "extents",
-                        item.extents().stream()
-                                .map(extent -> extent(item, extent))
-                                .toList());
+                "slots", item.slots() == null ? null : slots(item.slots()));
     }
 
     private static Map<String, @Nullable Object> asked(final Asked a) {

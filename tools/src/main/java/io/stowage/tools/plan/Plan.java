@@ -128,17 +128,21 @@ public final class Plan implements Callable<Integer> {
     }
 
     private int answer(final Sandbox sandbox, final Understood understood) {
-        final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
         final Instant now = point.equals(PointInLog.END)
                 ? Instant.now()
                 : Instant.ofEpochMilli(sandbox.local().nowMs());
-        final Page page = whatIf.isAsked()
-                ? new WhatIfPage(
-                        today, Forecast.of(sandbox, today, whatIf, LocalDate.ofInstant(now, ZoneId.systemDefault())))
-                : today;
+        final Page page = page(sandbox, understood, whatIf, now);
         final Terminal terminal = Stowage.of(spec).terminal();
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
         return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
+    }
+
+    static Page page(final Sandbox sandbox, final Understood understood, final WhatIfOptions whatIf, final Instant now) {
+        final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
+        return whatIf.isAsked()
+                ? new WhatIfPage(
+                        today, Forecast.of(sandbox, today, whatIf, LocalDate.ofInstant(now, ZoneId.systemDefault())))
+                : today;
     }
 
     private void check() {

@@ -5,6 +5,7 @@ import io.stowage.server.config.Key;
 import io.stowage.server.session.ResponseChannel;
 import io.stowage.tools.Version;
 import io.stowage.tools.config.Settings;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads where the admin port is. */
@@ -35,7 +36,7 @@ public final class AdminEndpoint {
         if (host.isEmpty() || port < 0 || port > MAX_PORT) {
             throw settings.bad(Key.ADMIN_ENDPOINT, "write HOST, HOST:PORT, or none");
         }
-        return new AdminSettings(host, port, Version.text());
+        return new AdminSettings(host, port, Version.text()).withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.console.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -30,8 +31,8 @@ public final class ServerSettings {
                         config(settings, key -> !key.section().equals("cluster")))
                 .directory(directory)
                 .limits(limitsOfOne(settings, directory))
-                .datagramPort(datagramPort(settings))
-                .admin(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)));
+                .datagramPort(datagramPort(settings));
+        context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
             context.clusterId(uuid(settings, cluster));
@@ -59,8 +60,8 @@ public final class ServerSettings {
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
                 .memberId(member == null ? member(settings) : member);
-        context.admin(AdminEndpoint.of(
-                settings, context.members().member(context.memberId()).ingress()));
+        context.admin(Console.on(AdminEndpoint.of(
+                settings, context.members().member(context.memberId()).ingress()), context));
         secrets(settings, directory, context.sessions());
         return context;
     }

@@ -1,0 +1,87 @@
+package io.stowage.tools.console;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.server.health.Concern;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.output.Text;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Whom a finding concerns, as people think of it: a rack or a node, where that is all of its chunks.
+ *
+ * @param link   opens it on the page; empty: the map does not have it.
+ * @param detail what is wrong there; may be empty.
+ */
+public record Place(String name, String link, String detail) {
+    private static final String CHUNK = "chunk";
+    private static final String NODE = "node";
+
+    /** Others than chunks come first: there are few, and they are mostly the cause. */
+    static List<Place> of(final List<Concern> concerns, final Fleet fleet) {
+        final Set<Integer> concerned = ids(concerns, CHUNK);
+        final Map<Object, Integer> spared = new HashMap<>();
+        final Map<Object, Integer> sizes = new HashMap<>();
+        for (final ChunkRow chunk : concerned.isEmpty() ? List.<ChunkRow>of() : fleet.chunks()) {
+            final NodeRow node = fleet.node(chunk.node());
+            for (final Object whole : node == null ? List.of() : List.of(node.node(), rack(node))) {
+                sizes.merge(whole, 1, Integer::sum);
+                spared.merge(whole, concerned.contains(chunk.chunk()) ? 0 : 1, Integer::sum);
+            }
+        }
+        final List<Place> others = new ArrayList<>();
+        final Set<Place> chunks = new LinkedHashSet<>();
+        for (final Concern concern : concerns) {
+            final NodeRow node = concern.kind().equals(CHUNK) ? fleet.node(fleet.nodeOf(concern.id())) : null;
+            if (node == null) {
+                others.add(of(concern, concern.kind().equals(NODE) ? "#node=" + concern.id() : ""));
+                continue;
+            }
+            final int inRack = sizes.getOrDefault(rack(node), 0);
+            final int onNode = sizes.getOrDefault(node.node(), 0);
+            if (spared.getOrDefault(rack(node), 1) == 0 && inRack > onNode) {
+                chunks.add(new Place(
+                        "rack " + node.rack(), "#zone=" + encoded(node.zone()) + "&rack=" + encoded(node.rack()), "all " + Text.count(inRack, CHUNK)));
+            } else if (spared.getOrDefault(node.node(), 1) == 0 && onNode > 1) {
+                chunks.add(new Place("node " + fleet.nodeName(node.node()), "#node=" + node.node(), "all " + Text.count(onNode, CHUNK)));
+            } else {
+                chunks.add(of(concern, "#chunk=" + concern.id()));
+            }
+        }
+        others.addAll(chunks);
+        return others;
+    }
+
+    static List<Integer> chunksOf(final List<Concern> concerns, final Fleet fleet) {
+        final Set<Integer> chunks = ids(concerns, CHUNK);
+        final Set<Integer> nodes = ids(concerns, NODE);
+        return fleet.chunks().stream()
+                .filter(chunk -> chunks.contains(chunk.chunk()) || nodes.contains(chunk.node()))
+                .map(ChunkRow::chunk)
+                .toList();
+    }
+
+    private static Place of(final Concern concern, final String link) {
+        return new Place(Concern.of(concern.kind(), concern.id(), concern.name()).text(), link, concern.detail());
+    }
+
+    private static Set<Integer> ids(final List<Concern> concerns, final String kind) {
+        return concerns.stream().filter(each -> each.kind().equals(kind)).map(Concern::id).collect(Collectors.toSet());
+    }
+
+    private static List<String> rack(final NodeRow node) {
+        return List.of(node.zone(), node.rack());
+    }
+
+    private static String encoded(final String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,41 @@
+// Room, loss and moves, in the words of 'status', 'recover status' and 'rebalance status'.
+import {html, nothing} from './lit-html.js';
+import {bar, bytes, capital, count, unbroken} from './parts.js';
+
+const words = lines => lines.map(line => html`<p class="dim">${unbroken(capital(line))}</p>`);
+
+const tile = (id, title, body) => html`<section class="card tile" aria-labelledby=${id}><h2 id=${id}>${title}</h2>${body}</section>`;
+
+function ofPools(pools, body) {
+  if (!pools.length) {
+    return html`<p class="dim">No chunk has told its size yet.</p>`;
+  }
+  return pools.map(pool => html`<div class="part">${pools.length > 1 ? html`<h3>Pool ${pool.name}, ${pool.tier.toLowerCase()}</h3>` : nothing}${body(pool)}</div>`);
+}
+
+const room = ({newBytes, fill, room}) => html`
+  <p class="big">${newBytes ? bytes(newBytes) : 'Nothing'}</p>
+  ${bar([['used', fill.usedBytes]], fill.usableBytes)}${words(room)}`;
+
+const loss = ({holdsData, losable, loss}) => html`
+  <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'No room to rebuild'}</p>${words(loss)}`;
+
+function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
+  const isRange = /^\d/.test(timeLeft);
+  return html`
+    <div class="part">
+      ${isRange ? html`<p class="big">${unbroken(timeLeft)} <small>left</small></p>` : nothing}
+      <h3>${name}</h3>
+      ${movedBytes + leftBytes ? bar([['moved', movedBytes]], movedBytes + leftBytes) : nothing}
+      ${words(timeLeft && !isRange ? [`time left: ${timeLeft}`, ...lines] : lines)}
+    </div>`;
+}
+
+export const tiles = ({pools, atRisk, moves}) => html`
+  <div class="tiles">
+    ${tile('room', 'New data may take', ofPools(pools, room))}
+    ${tile('loss', 'What may be lost', html`
+      ${atRisk ? html`<p class="failed">Nothing more for now: ${count(atRisk, 'missing segment')} of extents that may lose no other one. Once rebuilt:</p>` : nothing}
+      ${ofPools(pools, loss)}`)}
+    ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain or balance has work.</p>`)}
+  </div>`;

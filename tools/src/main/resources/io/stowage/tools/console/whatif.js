@@ -1,0 +1,91 @@
+// 'stowage plan' as a form, and its JSON as a picture.
+import {html, nothing} from './lit-html.js';
+import {bar, bytes, capital, changed, command, count, key, percent, progress, quoted, unbroken} from './parts.js';
+import {ask} from './server.js';
+
+const FIELDS = [['add', 'Add', '1 disk to each node'], ['drain', 'Drain', 'n1,n2 or rack r1'], ['lose', 'Lose', 'rack, or a name'], ['grow', 'Grow by', '2 TiB a day']];
+const EXAMPLES = [['Lose the fullest node', {lose: 'node'}], ['Add a disk to each node', {add: '1 disk to each node'}], ['Grow by 1 TiB a day', {grow: '1 TiB a day'}]];
+
+let state = {};
+
+const form = () => document.getElementById('plan');
+
+async function submit(event) {
+  event.preventDefault();
+  if (state.waits) {
+    return;
+  }
+  const asked = [...new FormData(form())].map(([name, words]) => [name, words.trim()]).filter(([, words]) => words);
+  const wait = waits => { state = {waits}; changed(); };
+  wait('Trying it on a copy of the cluster …');
+  state = {asked, ...(await ask([['ask', 'plan'], ...asked], () => wait('The server answers another question first …')))};
+  changed();
+}
+
+/** Fills in the form, and asks. */
+export function tryOut(asked) {
+  FIELDS.forEach(([name]) => (form().elements[name].value = asked[name] ?? ''));
+  form().querySelector('[type=submit]').focus();
+  form().requestSubmit();
+}
+
+function losable({losable: {zones, racks, nodes, disks}}) {
+  const [number, what] = [[zones, 'zone'], [racks, 'rack'], [nodes, 'node'], [disks, 'disk']].find(([each]) => each) ?? [];
+  return number ? `could rebuild ${count(number, what)}` : 'could not rebuild a whole disk';
+}
+
+const stand = (when, figures, whole) => html`
+  <div class="stand">
+    <span class="when">${when}</span>
+    ${figures ? html`<div>
+      ${bar([['used', figures.usedBytes], ['free', figures.newBytes], ['rest', Math.max(0, figures.capacityBytes - figures.usedBytes - figures.newBytes)]], whole)}
+      <p class="dim">${percent(figures.usedBytes / figures.capacityBytes)} of ${bytes(figures.capacityBytes)}; new data may take ${bytes(figures.newBytes)}; ${losable(figures)}</p>
+    </div>` : html`<p class="failed">There is no afterwards: it does not fit, or data is lost.</p>`}
+  </div>`;
+
+/** From today's fill up to where new data is refused. */
+function outlook({after, roomDays, roomUntil}) {
+  const y = used => 96 - (92 * used) / after.capacityBytes;
+  const [from, to] = [y(after.usedBytes), y(after.usedBytes + after.newBytes)];
+  return html`
+    <div class="stand"><span class="when">Growth</span><div>
+      <svg class="outlook" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        <path class="area" d="M0 100V${from}L100 ${to}V100z"/><path class="limit" d="M0 ${to}H100"/><path class="line" d="M0 ${from}L100 ${to}"/>
+      </svg>
+      <p class="ends dim"><span>today</span> <span>full in ${count(roomDays, 'day')}${roomUntil ? `, on ${roomUntil}` : ''}</span></p>
+    </div></div>`;
+}
+
+function pool(each, isOneOfMany) {
+  const whole = Math.max(each.before.capacityBytes, each.after?.capacityBytes ?? 0);
+  return html`${isOneOfMany ? html`<h3>Pool ${each.pool}, ${each.tier.toLowerCase()}</h3>` : nothing}
+    ${stand('Today', each.before, whole)}${stand('After', each.after, whole)}${each.after && each.roomDays !== null ? outlook(each) : nothing}`;
+}
+
+function outcome({asked, answer: {whatIf, understood}}) {
+  const options = asked.map(([name, words]) => `--${name} ${quoted(words)}`).join(' ') || '--balance';
+  const isSafe = whatIf.feasible && whatIf.pools.every(each => each.loss?.lostForGood !== 'POSSIBLE');
+  return html`
+    <p class="outcome ${isSafe ? 'ok' : 'error'}">${unbroken(whatIf.verdict)}</p>
+    <ul class="notes dim">${[...whatIf.changes, ...understood.notes].map(each => html`<li>${capital(each)}</li>`)}</ul>
+    ${whatIf.pools.map(each => pool(each, whatIf.pools.length > 1))}
+    <ul class="legend">${key('used', 'data')}${key('free', 'new data may take')}${key('', 'reserve, or out of use')}</ul>
+    <p class="dim">In full: ${command(`stowage plan ${options}`)}</p>`;
+}
+
+export const whatIf = () => html`
+  <section class="card" aria-labelledby="what-if">
+    <h2 id="what-if" tabindex="-1">What if</h2>
+    <p class="dim">Tried on a copy; the cluster is not touched.</p>
+    <form id="plan" @submit=${submit}>
+      <div class="fields">
+        ${FIELDS.map(([name, label, example]) => html`<label>${label}<input name=${name} maxlength="200" autocomplete="off" autocapitalize="off" placeholder="e.g. ${example}"></label>`)}
+      </div>
+      <p class="actions">
+        <button type="submit" class="main">Try it</button>
+        ${EXAMPLES.map(([words, asked]) => html`<button type="button" class="quiet" @click=${() => tryOut(asked)}>${words}</button>`)}
+      </p>
+    </form>
+    ${progress(state)}
+    <div id="outcome" aria-live="polite">${state.answer ? outcome(state) : nothing}</div>
+  </section>`;
