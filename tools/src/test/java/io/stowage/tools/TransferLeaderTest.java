@@ -7,6 +7,12 @@ import io.stowage.faults.FreePorts;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.tools.console.Console;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Three members in this process: another one leads when it is asked for, and only where another one can. */
+/** Three members in this process: another one leads when it is asked for, and only where another one can. The console of one that follows tells of it. */
 @Timeout(600)
 class TransferLeaderTest {
     private static final UUID CLUSTER = new UUID(0x57, 0x0A);
@@ -34,6 +41,7 @@ class TransferLeaderTest {
     private Path directory;
 
     private final List<ClusterMember> members = new ArrayList<>();
+    private final HttpClient http = HttpClient.newHttpClient();
     private String endpoints = "";
 
     @BeforeEach
@@ -51,10 +59,11 @@ class TransferLeaderTest {
     @AfterEach
     void stop() {
         CloseHelper.closeAll(members);
+        http.close();
     }
 
     @Test
-    void shouldHaveAnotherMemberLead() {
+    void shouldHaveAnotherMemberLeadAndShowTheClusterInTheConsoleOfAFollower() {
         // when
         final int first = leader();
         final JsonNode told = transfer("--json").json();
@@ -79,6 +88,21 @@ class TransferLeaderTest {
                         + " goes on leading, CONFLICT: only 1 of the other members are heard of,"
                         + " and electing another leader takes 2; start the others first");
         assertThat(leader()).isEqualTo(second);
+        assertThat(page(first, "/"))
+                .contains("seen by member " + first + ", which follows", "1 member of 3 not heard of", "No chunks yet");
+        assertThat(page(second, "/metrics")).contains("\nstowage_handshakes_refused_total 0.0\n");
+
+        // when, then: the follower is left alone
+        members.get(second).close();
+        await(() -> page(first, "/").contains("This member is cut off"), "the console does not say it");
+        assertThat(page(first, "/")).contains("2 members of 3 not heard of").doesNotContain("No chunks yet");
+    }
+
+    private String page(final int member, final String path) {
+        final HttpRequest request = HttpRequest.newBuilder(URI.create(members.get(member).adminUrl() + path))
+                .header("Accept", "text/html")
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body();
     }
 
     private Cli.Result transfer(final String... more) {
@@ -106,6 +130,7 @@ class TransferLeaderTest {
                 .limits(Limits.small())
                 .maxCommandBytes(64 << 10)
                 .idleStrategy(IdleStrategyKind.BACKOFF);
+        context.admin(Console.on(new AdminSettings("127.0.0.1", 0, "1.2.3"), context));
         context.elections()
                 .electionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
                 .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(10));
@@ -123,7 +148,7 @@ class TransferLeaderTest {
 
     private static void await(final BooleanSupplier condition, final String otherwise) {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(100);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new AssertionError(otherwise);

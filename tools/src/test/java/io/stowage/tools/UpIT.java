@@ -22,6 +22,7 @@ class UpIT {
             // when
             server.await("Node 127.0.0.1 with 3 chunks:");
             server.await("Allocate from another shell: stowage alloc");
+            server.await("Console in a browser:        http://");
 
             // then: three replicas share the one node
             final JsonNode granted = Cli.run(

@@ -49,6 +49,7 @@ class HttpPortTest {
                 "/livez", Route.quick(request -> Answer.text(200, "alive")),
                 "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
                 "/slow", Route.slow(request -> slowPage.join()),
+                "/costly", Route.costly(request -> slowPage.join()),
                 "/other", Route.slow(request -> Answer.text(200, request.query())));
         port = new HttpPort(
                 "port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
@@ -102,6 +103,18 @@ class HttpPortTest {
         assertThat(get("/livez")).endsWith("alive");
         assertThat(readers.stream().filter(HttpPortTest::isHeld)).hasSize(HttpPort.MAX_SENDING - 1);
         assertThat(rest(other).length()).isGreaterThan(LARGE_BYTES);
+    }
+
+    @Test
+    void shouldLetNobodyQueueForACostlyPage() throws IOException {
+        final Socket first = send(HERE, "GET /costly HTTP/1.1\r\n\r\n");
+        assertThat(get("/livez")).endsWith("alive");
+
+        assertThat(rest(send(ELSEWHERE, "GET /costly HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+
+        slowPage.complete(Answer.text(200, "made"));
+        assertThat(rest(first)).endsWith("made");
+        assertThat(get("/costly")).endsWith("made");
     }
 
     @Test

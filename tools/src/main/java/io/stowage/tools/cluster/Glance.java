@@ -101,7 +101,7 @@ public final class Glance {
                     recovery.timeLeft(),
                     0,
                     0,
-                    "missing are " + recovery.missingByRedundancy(),
+                    "to rebuild: " + recovery.missingByRedundancy(),
                     Text.count(seen.steering().repositions()) + " being copied now"));
         }
         final List<ChunkRow> leaving = fleet().chunks().stream()

@@ -32,9 +32,6 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
     /** Nothing that a shell would read otherwise. */
     private static final String COMMAND = "'(stowage [\\w .:%=/,-]+)'";
 
-    /** Sentences of a code's meaning that are for the manual: where it is not told. */
-    private static final Pattern ASIDE = Pattern.compile(" (Not told|Not shown|Told by) .*");
-
     private static final int MAX_PLACES = 6;
 
     /**
@@ -81,16 +78,11 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 isPlanned ? PLANNED_TONE : finding.level().toString(),
                 isPlanned ? "Planned" : isError ? "Error" : "Warning",
                 capital(finding.summary()),
-                effect(finding),
+                Effects.of(finding.code()),
                 parts(finding),
                 places.stream().limit(MAX_PLACES).toList(),
                 Math.max(0, places.size() - MAX_PLACES),
                 Place.chunksOf(finding.concerns(), fleet));
-    }
-
-    private static String effect(final Finding finding) {
-        final String meaning = ASIDE.matcher(finding.code().meaning()).replaceFirst("").replace("`", "");
-        return finding.level() == Level.ERROR ? meaning : meaning.replaceFirst(" Error: .*", "");
     }
 
     /** A name may look like a command, as that of a pool in {@code pool 'stowage em remove 1' needs}: names are found first, and stay words. */

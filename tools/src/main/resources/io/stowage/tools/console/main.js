@@ -11,6 +11,7 @@ import {whatIf} from './whatif.js';
 import {refusals} from './refusals.js';
 
 const POLL_MS = 2500;
+const FRESH_MS = 10000;
 const HIDDEN_POLL_MS = 20000;
 
 const root = Object.assign(document.createElement('div'), {className: 'page'});
@@ -43,7 +44,7 @@ function page(shown) {
   return html`
     <header class="top">
       <span class="brand">Stowage</span><span class="about">${last?.about}</span>
-      <span class="age ${isSilent ? 'old' : 'live'}">${isSilent ? `${since(lastMs)} old` : `Updated ${since(lastMs)} ago`}</span>
+      <span class="age ${isSilent ? 'old' : 'live'}">${isSilent ? `${since(lastMs)} old` : Date.now() - lastMs < FRESH_MS ? 'Live' : `Updated ${since(lastMs)} ago`}</span>
     </header>
     <main>
       ${verdict(shown)}

@@ -24,8 +24,8 @@ let drawn = [];
 
 /** The more chunks, the smaller a cell. */
 function sizesFor(chunks) {
-  const [cell, gap] = chunks <= 200 ? [22, 3] : chunks <= 1200 ? [12, 2] : chunks <= 4000 ? [8, 1] : [5, 1];
-  return {cell, gap, step: cell + gap, hasNames: cell > 20};
+  const [cell, gap] = chunks <= 200 ? (innerWidth > 560 ? [24, 3] : [16, 2]) : chunks <= 1200 ? [12, 2] : chunks <= 4000 ? [8, 1] : [5, 1];
+  return {cell, gap, step: cell + gap, hasNames: cell > 12};
 }
 
 /** Nodes stand under each other, in as many columns as it takes and the width allows. */

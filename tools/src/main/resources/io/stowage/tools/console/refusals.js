@@ -36,7 +36,7 @@ async function search() {
 
 const row = each => html`
   <li><button type="button" aria-pressed=${explained?.position === each.position} @click=${() => explain(each)}>
-    <span>Extent manager ${each.em}: ${each.reposition ? 'a rebuild or move' : 'new data'}, ${each.result === 'PARTIAL' ? 'granted in part' : each.result}</span>
+    <span>Extent manager ${each.em}: ${each.reposition ? 'a rebuild or move' : 'new data'}, ${each.result === 'PARTIAL' ? 'granted in part' : each.result.toLowerCase().replaceAll('_', ' ')}</span>
     <span class="dim">${each.count > 1 ? `${count(each.count)} times, last ` : ''}${TIME.format(each.time)}</span>
   </button></li>`;
 
@@ -46,7 +46,7 @@ function explanation({position, message, items: [item]}) {
   return html`<dl>
     ${item ? html`<dt>Asked for</dt><dd>${unbroken(item.words)}</dd>` : nothing}
     <dt>Why not</dt><dd>${(item?.missing ?? [message]).map(line => html`<p>${unbroken(capital(line))}</p>`)}</dd>
-    ${item?.waysOut.length ? html`<dt>Granted by</dt><dd><ul class="notes">${item.waysOut.map(way)}</ul></dd>` : nothing}
+    ${item?.waysOut.length ? html`<dt>Ways out</dt><dd><ul class="notes">${item.waysOut.map(way)}</ul></dd>` : nothing}
     <dt>In full</dt><dd>${command(`stowage explain --position ${position}${item?.item > 1 ? ` --item ${item.item}` : ''}`)}</dd></dl>`;
 }
 
@@ -58,9 +58,13 @@ function list({since, refusals: all}) {
 
 export const refusals = () => html`
   <section class="card" aria-labelledby="refused">
-    <h2 id="refused">Why was it refused?</h2>
-    <p class="dim">Finds the last requests for space that were refused, and tries what would have helped.</p>
-    <p class="actions"><button type="button" id="search" class="main" @click=${search}>Look for refusals</button></p>
-    <div id="refusals" aria-live="polite">${found ? list(found) : nothing}${explained ? explanation(explained) : nothing}</div>
-    ${progress(state)}
+    <div>
+      <h2 id="refused">Why was it refused?</h2>
+      <p class="dim">The last requests for space that were refused, and what would have helped.</p>
+      <p class="actions"><button type="button" id="search" class="main" @click=${search}>Look for refusals</button></p>
+    </div>
+    <div class="answer">
+      <div id="refusals" aria-live="polite">${found ? list(found) : nothing}${explained ? explanation(explained) : nothing}</div>
+      ${progress(state)}
+    </div>
   </section>`;

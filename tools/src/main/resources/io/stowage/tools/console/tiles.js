@@ -18,14 +18,13 @@ const room = ({newBytes, fill, room}) => html`
   ${bar([['used', fill.usedBytes]], fill.usableBytes)}${words(room)}`;
 
 const loss = ({holdsData, losable, loss}) => html`
-  <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'No room to rebuild'}</p>${words(loss)}`;
+  <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'Nothing'}</p>${words(loss)}`;
 
 function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
   const isRange = /^\d/.test(timeLeft);
   return html`
     <div class="part">
-      ${isRange ? html`<p class="big">${unbroken(timeLeft)} <small>left</small></p>` : nothing}
-      <h3>${name}</h3>
+      <h3 class="big">${name} ${isRange ? html`<small>${unbroken(timeLeft)} left</small>` : nothing}</h3>
       ${movedBytes + leftBytes ? bar([['moved', movedBytes]], movedBytes + leftBytes) : nothing}
       ${words(timeLeft && !isRange ? [`time left: ${timeLeft}`, ...lines] : lines)}
     </div>`;
@@ -34,8 +33,8 @@ function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
 export const tiles = ({pools, atRisk, moves}) => html`
   <div class="tiles">
     ${tile('room', 'New data may take', ofPools(pools, room))}
-    ${tile('loss', 'What may be lost', html`
-      ${atRisk ? html`<p class="failed">Nothing more for now: ${count(atRisk, 'missing segment')} of extents that may lose no other one. Once rebuilt:</p>` : nothing}
-      ${ofPools(pools, loss)}`)}
+    ${tile('loss', 'Room to rebuild the loss of', html`
+      ${ofPools(pools, loss)}
+      ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents that may lose no other one: one more failure may lose data.</p>` : nothing}`)}
     ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain or balance has work.</p>`)}
   </div>`;

@@ -4,7 +4,7 @@ import {bar, bytes, capital, changed, command, count, key, percent, progress, qu
 import {ask} from './server.js';
 
 const FIELDS = [['add', 'Add', '1 disk to each node'], ['drain', 'Drain', 'n1,n2 or rack r1'], ['lose', 'Lose', 'rack, or a name'], ['grow', 'Grow by', '2 TiB a day']];
-const EXAMPLES = [['Lose the fullest node', {lose: 'node'}], ['Add a disk to each node', {add: '1 disk to each node'}], ['Grow by 1 TiB a day', {grow: '1 TiB a day'}]];
+const EXAMPLES = [['Lose a node', {lose: 'node'}], ['Add disks', {add: '1 disk to each node'}], ['Grow 1 TiB a day', {grow: '1 TiB a day'}]];
 
 let state = {};
 
@@ -75,17 +75,21 @@ function outcome({asked, answer: {whatIf, understood}}) {
 
 export const whatIf = () => html`
   <section class="card" aria-labelledby="what-if">
-    <h2 id="what-if" tabindex="-1">What if</h2>
-    <p class="dim">Tried on a copy; the cluster is not touched.</p>
-    <form id="plan" @submit=${submit}>
-      <div class="fields">
-        ${FIELDS.map(([name, label, example]) => html`<label>${label}<input name=${name} maxlength="200" autocomplete="off" autocapitalize="off" placeholder="e.g. ${example}"></label>`)}
-      </div>
-      <p class="actions">
-        <button type="submit" class="main">Try it</button>
-        ${EXAMPLES.map(([words, asked]) => html`<button type="button" class="quiet" @click=${() => tryOut(asked)}>${words}</button>`)}
-      </p>
-    </form>
-    ${progress(state)}
-    <div id="outcome" aria-live="polite">${state.answer ? outcome(state) : nothing}</div>
+    <div>
+      <h2 id="what-if" tabindex="-1">What if</h2>
+      <p class="dim">Tried on a copy; the cluster is not touched. Several can be combined.</p>
+      <form id="plan" @submit=${submit}>
+        <div class="fields">
+          ${FIELDS.map(([name, label, example]) => html`<label>${label}<input name=${name} maxlength="200" autocomplete="off" autocapitalize="off" placeholder="e.g. ${example}"></label>`)}
+        </div>
+        <p class="actions">
+          <button type="submit" class="main">Try it</button>
+          ${EXAMPLES.map(([words, asked]) => html`<button type="button" class="quiet" @click=${() => tryOut(asked)}>${words}</button>`)}
+        </p>
+      </form>
+    </div>
+    <div class="answer">
+      ${progress(state)}
+      <div id="outcome" aria-live="polite">${state.answer ? outcome(state) : nothing}</div>
+    </div>
   </section>`;

@@ -89,7 +89,9 @@ class ConsolePicturesTest {
         saveTroubled("b");
 
         final Stage stuck = site();
-        work(stuck, 40).stopExtentManager();
+        final Workload stopped = work(stuck, 40);
+        Stage.await(() -> stuck.run("em", "list", "--json").json().at("/0/pendingBytes").longValue() == 0, () -> "not all is reported");
+        stopped.stopExtentManager();
         IntStream.rangeClosed(69, 72).forEach(chunk -> stuck.tell("removeChunk", "chunk", chunk));
         browser().awaitText(".verdict", "EM_SILENT");
         browser().awaitText(".verdict", "REMOVAL_STUCK");
@@ -100,7 +102,7 @@ class ConsolePicturesTest {
         broken.silence(27);
         broken.tell("diskGone", "incarnation", 1, "ip", Stage.ip(7), "port", Stage.FIRST_PORT + 2, "text", "/srv/disk3 is not mounted");
         IntStream.rangeClosed(101, 104).forEach(broken::silence);
-        browser().awaitText(".verdict", "silent");
+        browser().awaitText(".map", "4 silent");
         browser().awaitText(".verdict", "DISK_GONE");
         saveTroubled("d");
         browser().click(".rack.lost .name");
@@ -112,7 +114,7 @@ class ConsolePicturesTest {
         final Stage stage = keep(new Stage(directory.resolve("large"), 16_384));
         stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
         stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
-        IntStream.range(0, 1_000).forEach(n -> stage.addNode("node-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
+        IntStream.range(0, 1_000).forEach(n -> stage.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
         stage.tell("connectEm", "em", 7, "incarnation", 1);
         final List<Map<String, Object>> rows = IntStream.rangeClosed(1, 10_000)
                 .mapToObj(chunk -> ConsoleTest.row(chunk, chunk > 9_900 ? 200 : 2_400 + chunk * 7_919 % 400))
@@ -175,7 +177,7 @@ class ConsolePicturesTest {
         stage.set("REPOSITION_LIMIT_PER_CHUNK", 2);
         stage.set("EM_SESSION_TIMEOUT_MS", 10_000);
         for (int n = 0; n < RACKS * NODES_PER_RACK; n++) {
-            stage.addNode("node-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
+            stage.addNode("host-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
         }
         return stage;
     }

@@ -74,7 +74,7 @@ class ConsoleTest {
     void shouldHaveTheVerdictInTheFirstHtmlWithNamesAsText() {
         assertThat(get("/", "Host: localhost", "Accept: text/html"))
                 .contains("Content-Security-Policy: default-src 'none'; script-src 'self';", "X-Content-Type-Options: nosniff")
-                .contains("<h1 id=\"verdict\">3 things need you</h1>", "4 chunks lost: 1,200 segments not rebuilt yet", "are rebuilt elsewhere")
+                .contains("<h1 id=\"verdict\">3 things need you</h1>", "4 chunks lost: 1,200 segments not rebuilt yet", "has a copy less")
                 .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
                 .contains("rack &lt;img src=x onerror=alert(1)&gt;&amp;amp;\": all 4 chunks")
                 .doesNotContain("<img", "<b>");
@@ -156,7 +156,7 @@ class ConsoleTest {
     void shouldLeadTheKeyboardEverywhereAndKeepNamesText() {
         final Browser page = page(1_280, false);
         page.devTools("Browser.grantPermissions", Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
-        assertThat(page.text(".tiles")).contains("Missing are 1,200 segments", "not known before an extent manager begins", "TiB usable");
+        assertThat(page.text(".tiles")).contains("To rebuild: 1,200 segments", "not known before an extent manager begins", "TiB usable");
 
         choose(page, "Copy: stowage recover status");
         page.awaitText("#said", "Copied");
@@ -198,7 +198,7 @@ class ConsoleTest {
 
         final String colour = """
                 const canvas = document.querySelector(arguments[0]);
-                return canvas.getContext('2d').getImageData(canvas.cells[0].x + 11, 20, 1, 1).data.join()""";
+                return canvas.getContext('2d').getImageData(canvas.cells[0].x + 8, 15, 1, 1).data.join()""";
         final String full = page.run(colour, "[href$=r1] canvas").asString();
         page.click(".choices [aria-pressed=false]");
         assertThat(page.run(colour, "[href$=r1] canvas").asString()).isEqualTo("43,51,63,255").isNotEqualTo(full);

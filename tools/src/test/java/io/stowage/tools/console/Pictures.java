@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 
@@ -29,10 +31,13 @@ final class Pictures {
         final int[] pixels = full.getRGB(0, 0, full.getWidth(), full.getHeight(), null, 0, full.getWidth());
         final Map<Integer, Integer> counts = new HashMap<>();
         IntStream.of(pixels).forEach(pixel -> counts.merge(pixel, 1, Integer::sum));
+        final Set<Integer> shades = new HashSet<>();
         final int[] palette = counts.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .limit(256)
                 .mapToInt(Map.Entry::getKey)
+                // Of the rare ones, one of each shade: else the greys of the text leave no room for a red word.
+                .filter(colour -> shades.add(colour & 0xF0F0F0) || counts.getOrDefault(colour, 0) > 300)
+                .limit(256)
                 .toArray();
         final BufferedImage small = new BufferedImage(
                 full.getWidth(),
