@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.engine.Limits;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.admin.AdminSettings;
 import io.stowage.tools.console.Console;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -99,10 +99,13 @@ class TransferLeaderTest {
     }
 
     private String page(final int member, final String path) {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create(members.get(member).adminUrl() + path))
+        final HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(members.get(member).adminUrl() + path))
                 .header("Accept", "text/html")
                 .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
     }
 
     private Cli.Result transfer(final String... more) {

@@ -11,7 +11,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.stowage.server.health.Figures;
 import io.stowage.server.http.Answer;
 import io.stowage.server.http.HostNames;
-import java.util.stream.Stream;
 import io.stowage.server.http.HttpPort;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.Route;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class AdminServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
     private static final Answer UNKNOWN_HOST = Answer.text(
-            HTTP_FORBIDDEN, "this page is not served under that host name; ask by localhost or an address, or add the name to admin.host-names\n");
+            HTTP_FORBIDDEN,
+            "this page is not served under that host name; ask by localhost or an address, or add the name to admin.host-names\n");
 
     private final HttpPort port;
 
@@ -82,12 +83,17 @@ public final class AdminServer implements AutoCloseable {
         routes.put("/version", Route.quick(request -> version(status, version)));
         final Answer index =
                 Answer.text(HTTP_OK, "stowage " + version + '\n' + String.join("\n", routes.keySet()) + '\n');
-        final HostNames names = new HostNames(Stream.concat(Stream.of(settings.host()), settings.hostNames().stream()).toList());
+        final HostNames names = new HostNames(Stream.concat(Stream.of(settings.host()), settings.hostNames().stream())
+                .toList());
         settings.pages()
                 .apply(new HostView(status))
-                .forEach((path, page) -> routes.put(path, page.unless(request -> names.allow(request) ? null : UNKNOWN_HOST)));
+                .forEach((path, page) ->
+                        routes.put(path, page.unless(request -> names.allow(request) ? null : UNKNOWN_HOST)));
         // Programs that ask for the root go on getting the list of paths, by whatever name they ask.
-        routes.merge("/", Route.quick(request -> index), (page, list) -> page.unless(request -> request.header("accept").contains("text/html") ? null : index));
+        routes.merge(
+                "/",
+                Route.quick(request -> index),
+                (page, list) -> page.unless(request -> request.header("accept").contains("text/html") ? null : index));
         return routes;
     }
 

@@ -31,7 +31,9 @@ public record Finding(HealthCode code, Level level, String summary, List<Concern
 
     /** People copy commands: a name that a shell would read otherwise, or the command as an option or a number, gives way to the id. */
     static String inCommand(final String name, final int id) {
-        return name.matches("[A-Za-z_][\\w.:-]*|\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f:.]+") ? name : Integer.toUnsignedString(id);
+        return name.matches("[A-Za-z_][\\w.:-]*|\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f:.]+")
+                ? name
+                : Integer.toUnsignedString(id);
     }
 
     private static List<String> only(

@@ -2,15 +2,15 @@ package io.stowage.server.http;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.UncheckedIOException;
-import java.util.zip.GZIPOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a request is answered with. A large page is kept compressed, and unpacked piece by piece for a caller that wants it plain. */
@@ -26,7 +26,8 @@ public final class Answer {
         this(code, contentType, body, isGzip, "");
     }
 
-    private Answer(final int code, final String contentType, final byte[] body, final boolean isGzip, final String headers) {
+    private Answer(
+            final int code, final String contentType, final byte[] body, final boolean isGzip, final String headers) {
         this.headers = headers;
         this.code = code;
         this.contentType = contentType;

@@ -202,7 +202,7 @@ public final class HttpPort implements AutoCloseable {
             return Answer.text(HTTP_UNAVAILABLE, "too many requests wait for this page; try again\n");
         }
         makers.computeIfAbsent(request.path(), this::newMaker).execute(() -> {
-            final Answer page = make(route.page()::apply, request);
+            final Answer page = make(route.page(), request);
             later(() -> serve(connection, page));
         });
         return null;
@@ -225,7 +225,7 @@ public final class HttpPort implements AutoCloseable {
         return waiting.size() > maxWaiting || ofCaller > MAX_WAITING_OF_CALLER;
     }
 
-    private @Nullable Answer make(final Function<Request, @Nullable Answer> page, final Request request) {
+    private @Nullable Answer make(final Function<Request, ? extends @Nullable Answer> page, final Request request) {
         try {
             return page.apply(request);
         } catch (final RuntimeException | Error e) {

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param page       runs on a thread of its own, for one request after the other.
  * @param maxWaiting requests for the page, with the one that it is being made for.
  */
-public record Route(Function<Request, @Nullable Answer> atOnce, Function<Request, Answer> page, int maxWaiting) {
+public record Route(
+        Function<Request, ? extends @Nullable Answer> atOnce, Function<Request, Answer> page, int maxWaiting) {
     /** Answers at once, on the thread of the port: it must never wait. */
     public static Route quick(final Function<Request, Answer> page) {
-        return new Route(page::apply, page, 0);
+        return new Route(page, page, 0);
     }
 
     /** Answers on a thread of its own, one request after the other, so that only one such page is being made at a time. */

@@ -26,7 +26,8 @@ final class DrainContract {
     private final Optional<String> lack;
     private final boolean isByNode;
 
-    private DrainContract(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks, final boolean areAll) {
+    private DrainContract(
+            final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks, final boolean areAll) {
         this.fleet = fleet;
         this.chunks = List.copyOf(chunks);
         final boolean isSteered = Moves.areSteered(state);
@@ -101,13 +102,13 @@ final class DrainContract {
     /** As in {@code 8 chunks on n1, n2}. */
     String what() {
         return Text.count(chunks.size(), "chunk")
-                                + (chunks.isEmpty()
-                                        ? ""
-                                        : " on "
-                                                + Lines.some(chunks.stream()
-                                                        .map(chunk -> fleet.nodeName(fleet.nodeOf(chunk)))
-                                                        .distinct()
-                                                        .toList()));
+                + (chunks.isEmpty()
+                        ? ""
+                        : " on "
+                                + Lines.some(chunks.stream()
+                                        .map(chunk -> fleet.nodeName(fleet.nodeOf(chunk)))
+                                        .distinct()
+                                        .toList()));
     }
 
     void addTo(final Lines lines) {

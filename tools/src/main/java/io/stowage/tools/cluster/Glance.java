@@ -1,6 +1,5 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.server.health.Missing;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
@@ -13,6 +12,7 @@ import io.stowage.codecs.BalanceState;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.Missing;
 import io.stowage.server.health.MoveWords;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolRoom;
@@ -66,7 +66,8 @@ public final class Glance {
     private Map<String, @Nullable Object> pool(final HeadroomRow row) {
         final Fill fill = Fill.of(row, seen.fleet());
         final boolean isMore = seen.status().lost() + seen.status().disconnected() > 0;
-        final boolean isRefusing = ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
+        final boolean isRefusing =
+                ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
         final WorstLoss worst = WorstLoss.of(row, seen.losses(), seen.fleet());
         final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
         if (isRefusing) {
@@ -76,14 +77,22 @@ public final class Glance {
         }
         seen.thinRoom(row).ifPresent(thin -> room.add("but " + thin.taken() + ": " + thin.why()));
         return Json.object(
-                "name", row.name(),
-                "tier", row.tier(),
-                "newBytes", isRefusing ? 0 : row.newBytes(),
-                "fill", fill.json(),
-                "room", room,
-                "holdsData", row.allocatedBytes() > 0,
-                "losable", HeadroomWords.losableWays(row),
-                "loss", worst == null ? List.of() : HeadroomWords.loss(row, worst, isMore));
+                "name",
+                row.name(),
+                "tier",
+                row.tier(),
+                "newBytes",
+                isRefusing ? 0 : row.newBytes(),
+                "fill",
+                fill.json(),
+                "room",
+                room,
+                "holdsData",
+                row.allocatedBytes() > 0,
+                "losable",
+                HeadroomWords.losableWays(row),
+                "loss",
+                worst == null ? List.of() : HeadroomWords.loss(row, worst, isMore));
     }
 
     /** Missing segments whose extents may lose no other one. */
@@ -102,7 +111,7 @@ public final class Glance {
                     0,
                     0,
                     "to rebuild: " + recovery.missingByRedundancy(),
-                    Text.count(seen.steering().repositions()) + " being copied now"));
+                    Text.count(seen.steering().repositions(), "reposition") + " running"));
         }
         final List<ChunkRow> leaving = fleet().chunks().stream()
                 .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
@@ -139,7 +148,11 @@ public final class Glance {
     }
 
     private static Map<String, @Nullable Object> move(
-            final String name, final String timeLeft, final long movedBytes, final long leftBytes, final String... words) {
+            final String name,
+            final String timeLeft,
+            final long movedBytes,
+            final long leftBytes,
+            final String... words) {
         return Json.object(
                 "name", name,
                 "timeLeft", timeLeft,

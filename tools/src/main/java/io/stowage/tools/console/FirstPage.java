@@ -1,17 +1,19 @@
 package io.stowage.tools.console;
 
-import io.stowage.tools.Stowage;
 import io.stowage.tools.output.Printable;
 import io.stowage.tools.output.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.List;
 
 /** The HTML that a browser gets first: the whole verdict, which needs no script. {@code verdict.js} shows the same, and keeps it up to date. */
 final class FirstPage {
-    private static final String PAGE = """
+    private FirstPage() {}
+
+    static String of(final Verdict verdict, final String about, final Instant time) {
+        return """
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">
@@ -30,46 +32,42 @@ final class FirstPage {
             <noscript><p class="dim">Reload for a newer verdict. Room, moves and the map need scripts.</p></noscript>
             </main>
             </div>
-            """;
+            """.formatted(
+                        text(verdict.title()),
+                        verdict.tone(),
+                        text(about),
+                        time.truncatedTo(ChronoUnit.SECONDS),
+                        verdict.tone(),
+                        text(verdict.title()),
+                        text(verdict.lead()),
+                        each(verdict.items(), FirstPage::finding));
+    }
 
-    private static final String FINDING = """
+    private static String finding(final Verdict.Item item) {
+        final String places = each(
+                        item.places(),
+                        place -> "<li>" + text(place.name() + (place.detail().isEmpty() ? "" : ": " + place.detail()))
+                                + "</li>")
+                + (item.more() == 0 ? "" : "<li>and " + Text.count(item.more()) + " more</li>");
+        return """
             <article class="finding %s">
             <h2><span class="tag">%s</span> <span>%s</span></h2>
             <dl>%s
             <dt>Effect</dt><dd>%s <span class="code">%s</span></dd>
             <dt>What to do</dt><dd class="hint">%s</dd></dl>
             </article>
-            """;
-
-    private FirstPage() {}
-
-    static String of(final Verdict verdict, final String about, final Instant time) {
-        return PAGE.formatted(
-                text(verdict.title()),
-                verdict.tone(),
-                text(about),
-                time.truncatedTo(ChronoUnit.SECONDS),
-                verdict.tone(),
-                text(verdict.title()),
-                text(verdict.lead()),
-                each(verdict.items(), FirstPage::finding));
-    }
-
-    private static String finding(final Verdict.Item item) {
-        final String places = each(
-                        item.places(),
-                        place -> "<li>" + text(place.name() + (place.detail().isEmpty() ? "" : ": " + place.detail())) + "</li>")
-                + (item.more() == 0 ? "" : "<li>and " + Text.count(item.more()) + " more</li>");
-        return FINDING.formatted(
-                item.tone(),
-                item.label(),
-                text(item.reason()),
-                places.isEmpty() ? "" : "<dt>Where</dt><dd><ul class=\"places\">" + places + "</ul></dd>",
-                text(item.effect()),
-                item.code(),
-                each(
-                        item.hint(),
-                        part -> part.isCommand() ? "<span class=\"command\"><code>" + text(part.text()) + "</code></span>" : text(part.text())));
+            """.formatted(
+                        item.tone(),
+                        item.label(),
+                        text(item.reason()),
+                        places.isEmpty() ? "" : "<dt>Where</dt><dd><ul class=\"places\">" + places + "</ul></dd>",
+                        text(item.effect()),
+                        item.code(),
+                        each(
+                                item.hint(),
+                                part -> part.isCommand()
+                                        ? "<span class=\"command\"><code>" + text(part.text()) + "</code></span>"
+                                        : text(part.text())));
     }
 
     private static <T> String each(final List<T> all, final Function<T, String> html) {

@@ -1,10 +1,10 @@
 package io.stowage.tools.console;
 
-import io.stowage.server.session.Secrets;
 import io.stowage.client.MemberAnswer;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.session.Secrets;
 import io.stowage.tools.cluster.Unanswered;
 import io.stowage.tools.connect.ServerConnection;
 import java.util.List;

@@ -18,18 +18,35 @@ final class PageFiles {
     private static final String LIBRARY = "lit-html.js";
 
     static final List<String> NAMES = List.of(
-            LIBRARY, "main.js", "parts.js", "server.js", "verdict.js", "tiles.js", "fleet.js", "map.js", "place.js", "whatif.js", "refusals.js",
-            "console.css", "ok.svg", "planned.svg", "warn.svg", "error.svg");
+            LIBRARY,
+            "main.js",
+            "parts.js",
+            "server.js",
+            "verdict.js",
+            "tiles.js",
+            "fleet.js",
+            "map.js",
+            "place.js",
+            "whatif.js",
+            "refusals.js",
+            "console.css",
+            "ok.svg",
+            "planned.svg",
+            "warn.svg",
+            "error.svg");
 
-    private static final Map<String, String> TYPES = Map.of("js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+    private static final Map<String, String> TYPES =
+            Map.of("js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
     private final Map<String, Answer> read = new HashMap<>();
 
     Answer get(final String name) {
-        return read.computeIfAbsent(name, first -> Answers.of(
-                HTTP_OK,
-                TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
-                text(name.equals(LIBRARY) ? library() : name)));
+        return read.computeIfAbsent(
+                name,
+                first -> Answers.of(
+                        HTTP_OK,
+                        TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
+                        text(name.equals(LIBRARY) ? library() : name)));
     }
 
     /** A WebJar has its version in its paths. */

@@ -27,15 +27,13 @@ public record Place(String name, String link, String detail) {
 
     /** Others than chunks come first: there are few, and they are mostly the cause. */
     static List<Place> of(final List<Concern> concerns, final Fleet fleet) {
-        final Set<Integer> concerned = ids(concerns, CHUNK);
-        final Map<Object, Integer> spared = new HashMap<>();
-        final Map<Object, Integer> sizes = new HashMap<>();
-        for (final ChunkRow chunk : concerned.isEmpty() ? List.<ChunkRow>of() : fleet.chunks()) {
-            final NodeRow node = fleet.node(chunk.node());
-            for (final Object whole : node == null ? List.of() : List.of(node.node(), rack(node))) {
-                sizes.merge(whole, 1, Integer::sum);
-                spared.merge(whole, concerned.contains(chunk.chunk()) ? 0 : 1, Integer::sum);
-            }
+        final Map<Integer, Integer> hitOnNode = new HashMap<>();
+        ids(concerns, CHUNK).forEach(chunk -> hitOnNode.merge(fleet.nodeOf(chunk), 1, Integer::sum));
+        final Map<List<String>, Integer> hitInRack = new HashMap<>();
+        final Map<List<String>, Integer> rackSizes = new HashMap<>();
+        for (final NodeRow node : fleet.nodes()) {
+            hitInRack.merge(rack(node), hitOnNode.getOrDefault(node.node(), 0), Integer::sum);
+            rackSizes.merge(rack(node), node.chunks(), Integer::sum);
         }
         final List<Place> others = new ArrayList<>();
         final Set<Place> chunks = new LinkedHashSet<>();
@@ -45,13 +43,18 @@ public record Place(String name, String link, String detail) {
                 others.add(of(concern, concern.kind().equals(NODE) ? "#node=" + concern.id() : ""));
                 continue;
             }
-            final int inRack = sizes.getOrDefault(rack(node), 0);
-            final int onNode = sizes.getOrDefault(node.node(), 0);
-            if (spared.getOrDefault(rack(node), 1) == 0 && inRack > onNode) {
+            final int inRack = rackSizes.getOrDefault(rack(node), 0);
+            final int onNode = node.chunks();
+            if (hitInRack.getOrDefault(rack(node), 0) == inRack && inRack > onNode) {
                 chunks.add(new Place(
-                        "rack " + node.rack(), "#zone=" + encoded(node.zone()) + "&rack=" + encoded(node.rack()), "all " + Text.count(inRack, CHUNK)));
-            } else if (spared.getOrDefault(node.node(), 1) == 0 && onNode > 1) {
-                chunks.add(new Place("node " + fleet.nodeName(node.node()), "#node=" + node.node(), "all " + Text.count(onNode, CHUNK)));
+                        "rack " + node.rack(),
+                        "#zone=" + encoded(node.zone()) + "&rack=" + encoded(node.rack()),
+                        "all " + Text.count(inRack, CHUNK)));
+            } else if (hitOnNode.getOrDefault(node.node(), 0) == onNode && onNode > 1) {
+                chunks.add(new Place(
+                        "node " + fleet.nodeName(node.node()),
+                        "#node=" + node.node(),
+                        "all " + Text.count(onNode, CHUNK)));
             } else {
                 chunks.add(of(concern, "#chunk=" + concern.id()));
             }
@@ -70,11 +73,15 @@ public record Place(String name, String link, String detail) {
     }
 
     private static Place of(final Concern concern, final String link) {
-        return new Place(Concern.of(concern.kind(), concern.id(), concern.name()).text(), link, concern.detail());
+        return new Place(
+                Concern.of(concern.kind(), concern.id(), concern.name()).text(), link, concern.detail());
     }
 
     private static Set<Integer> ids(final List<Concern> concerns, final String kind) {
-        return concerns.stream().filter(each -> each.kind().equals(kind)).map(Concern::id).collect(Collectors.toSet());
+        return concerns.stream()
+                .filter(each -> each.kind().equals(kind))
+                .map(Concern::id)
+                .collect(Collectors.toSet());
     }
 
     private static List<String> rack(final NodeRow node) {

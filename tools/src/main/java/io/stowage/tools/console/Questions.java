@@ -7,6 +7,7 @@ import static java.net.HttpURLConnection.HTTP_OK;
 import io.stowage.client.StowageException;
 import io.stowage.server.HostContext;
 import io.stowage.server.admin.HostView;
+import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.http.Answer;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.Route;
@@ -33,7 +34,9 @@ final class Questions {
 
     Route route() {
         return Route.costly(this::answer)
-                .unless(request -> isFromTheConsole(request) ? null : Answers.error(HTTP_FORBIDDEN, "only the console's own page may ask this"));
+                .unless(request -> isFromTheConsole(request)
+                        ? null
+                        : Answers.error(HTTP_FORBIDDEN, "only the console's own page may ask this"));
     }
 
     private static boolean isFromTheConsole(final Request request) {
@@ -57,14 +60,20 @@ final class Questions {
     }
 
     private Object plan(final Request request) {
-        final WhatIf asked = new WhatIf(words(request, "add"), words(request, "drain"), words(request, "lose"), words(request, "grow"));
+        final String obstacle = view.obstacle();
+        if (host instanceof ClusterMemberContext && !obstacle.isEmpty()) {
+            throw new ToolException("this member's state may be old: it waits for " + obstacle);
+        }
+        final WhatIf asked = new WhatIf(
+                words(request, "add"), words(request, "drain"), words(request, "lose"), words(request, "grow"));
         return view.another().read(asked::answer);
     }
 
     private static String words(final Request request, final String name) {
         final String words = request.parameter(name);
         if (words.length() > MAX_WORDS_LENGTH) {
-            throw new ToolException("what to " + name + " has more than " + MAX_WORDS_LENGTH + " characters; ask by 'stowage plan'");
+            throw new ToolException(
+                    "what to " + name + " has more than " + MAX_WORDS_LENGTH + " characters; ask by 'stowage plan'");
         }
         return words;
     }
@@ -76,7 +85,8 @@ final class Questions {
 
     /** Only of what the last search found: so no caller chooses how much of the journal is applied. */
     private Object explain(final String position) {
-        final Object explained = refusals == null || !position.matches("\\d{1,18}") ? null : refusals.explain(Long.parseLong(position));
+        final Object explained =
+                refusals == null || !position.matches("\\d{1,18}") ? null : refusals.explain(Long.parseLong(position));
         if (explained == null) {
             throw new ToolException("that is not among the last refusals any more; look for them again");
         }

@@ -39,8 +39,10 @@ final class Survey implements Supplier<Overview> {
 
     @Override
     public Overview get() {
-        // The state of a member without a leader may be any age. A server that stands alone has a finding for what it waits for.
-        final List<MemberAnswer> answers = members == null || !view.obstacle().isEmpty() ? List.of() : members.answers();
+        // The state of a member without a leader may be any age. A server that stands alone has a finding for what it
+        // waits for.
+        final List<MemberAnswer> answers =
+                members == null || !view.obstacle().isEmpty() ? List.of() : members.answers();
         final String obstacle = view.obstacle();
         if (members != null && !obstacle.isEmpty()) {
             final String why = members.name() + " waits for " + obstacle;
@@ -61,8 +63,11 @@ final class Survey implements Supplier<Overview> {
         final Diagnosis diagnosis = glance.diagnosis();
         final ClusterStatus counts = glance.counts();
         final String about = Text.count(counts.chunks(), "chunk") + " on " + Text.count(counts.nodes(), "node") + " in "
-                + Text.count(counts.racks(), "rack") + (counts.zones() > 1 ? " and " + Text.count(counts.zones(), "zone") : "")
-                + (members == null ? "" : "; seen by " + members.name() + (view.isLeading() ? ", which leads" : ", which follows"));
+                + Text.count(counts.racks(), "rack")
+                + (counts.zones() > 1 ? " and " + Text.count(counts.zones(), "zone") : "")
+                + (members == null
+                        ? ""
+                        : "; seen by " + members.name() + (view.isLeading() ? ", which leads" : ", which follows"));
         final Map<String, @Nullable Object> cluster = Json.object(
                 "id", counts.clusterId(),
                 "time", counts.timeMs(),
@@ -71,13 +76,24 @@ final class Survey implements Supplier<Overview> {
                 "moves", glance.moves(),
                 "fleet", FleetJson.of(glance.fleet()));
         return overview(
-                Verdict.of(diagnosis, glance.fleet()), about, cluster, diagnosis, Answers.json(HTTP_OK, glance.status()), startNs);
+                Verdict.of(diagnosis, glance.fleet()),
+                about,
+                cluster,
+                diagnosis,
+                Answers.json(HTTP_OK, glance.status()),
+                startNs);
     }
 
     private Overview unknown(final Diagnosis diagnosis, final String title, final String why) {
-        final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE).headed(title, why + ". Until then it cannot tell how the cluster is.");
+        final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE)
+                .headed(title, why + ". Until then it cannot tell how the cluster is.");
         return overview(
-                verdict, members == null ? "" : members.name(), null, diagnosis, Answers.error(HTTP_UNAVAILABLE, why), System.nanoTime());
+                verdict,
+                members == null ? "" : members.name(),
+                null,
+                diagnosis,
+                Answers.error(HTTP_UNAVAILABLE, why),
+                System.nanoTime());
     }
 
     private Overview overview(

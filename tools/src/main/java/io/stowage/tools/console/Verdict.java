@@ -42,19 +42,31 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
      * @param chunks ids of all chunks that it concerns, and of those on its nodes.
      */
     public record Item(
-            HealthCode code, String tone, String label, String reason, String effect, List<Part> hint, List<Place> places, int more, List<Integer> chunks) {}
+            HealthCode code,
+            String tone,
+            String label,
+            String reason,
+            String effect,
+            List<Part> hint,
+            List<Place> places,
+            int more,
+            List<Integer> chunks) {}
 
     /** A piece of a hint: words, or a command to copy. */
     public record Part(String text, boolean isCommand) {}
 
     static Verdict of(final Diagnosis diagnosis, final Fleet fleet) {
-        final List<Item> items = diagnosis.findings().stream().map(finding -> item(finding, fleet)).toList();
-        final long urgent = items.stream().filter(item -> !item.tone().equals(PLANNED_TONE)).count();
+        final List<Item> items = diagnosis.findings().stream()
+                .map(finding -> item(finding, fleet))
+                .toList();
+        final long urgent =
+                items.stream().filter(item -> !item.tone().equals(PLANNED_TONE)).count();
         if (items.isEmpty()) {
             return new Verdict("ok", "All well", "Every chunk is healthy and in use, and there is room.", items);
         }
         if (urgent == 0) {
-            return new Verdict(PLANNED_TONE, "Planned work is under way", "The cluster serves, and nothing else is wrong.", items);
+            return new Verdict(
+                    PLANNED_TONE, "Planned work is under way", "The cluster serves, and nothing else is wrong.", items);
         }
         return new Verdict(
                 diagnosis.level().toString(),
@@ -92,7 +104,8 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 .map(Concern::name)
                 .filter(name -> name.contains("'") && hint.contains(name))
                 .map(Pattern::quote);
-        final Matcher found = Pattern.compile(Stream.concat(names, Stream.of(COMMAND)).collect(Collectors.joining("|")))
+        final Matcher found = Pattern.compile(
+                        Stream.concat(names, Stream.of(COMMAND)).collect(Collectors.joining("|")))
                 .matcher(hint);
         final List<Part> parts = new ArrayList<>();
         int from = 0;

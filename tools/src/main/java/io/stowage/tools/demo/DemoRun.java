@@ -11,8 +11,8 @@ import io.stowage.server.journal.JournalStat;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.connect.ServerConnection;
-import io.stowage.tools.output.Progress;
 import io.stowage.tools.console.Console;
+import io.stowage.tools.output.Progress;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -139,10 +139,8 @@ final class DemoRun {
 
     /** Short terms: hundreds of clients on one machine, with short messages each. */
     private StandaloneServer.Context context() {
-        final StandaloneServer.Context context = new StandaloneServer.Context()
-                .directory(directory)
-                .endpoint("")
-                .limits(Limits.defaults());
+        final StandaloneServer.Context context =
+                new StandaloneServer.Context().directory(directory).endpoint("").limits(Limits.defaults());
         context.admin(Console.on(admin, context));
         context.media().termBufferLength(TERM_BYTES);
         context.sessions().responseTermBufferLength(RESPONSE_TERM_BYTES);

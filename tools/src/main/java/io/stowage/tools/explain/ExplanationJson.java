@@ -35,7 +35,9 @@ final class ExplanationJson {
         for (int i = 0; i < explanation.items().size(); i++) {
             final Item item = explanation.items().get(i);
             final Map<String, @Nullable Object> json = item(item, i);
-            json.put("extents", item.extents().stream().map(extent -> extent(item, extent)).toList());
+            json.put(
+                    "extents",
+                    item.extents().stream().map(extent -> extent(item, extent)).toList());
             items.add(json);
         }
         return page(items);
@@ -43,7 +45,10 @@ final class ExplanationJson {
 
     /** Of the one item that has ways out, and without its extents: those may take megabytes. */
     Map<String, @Nullable Object> brief() {
-        return page(explanation.items().isEmpty() ? List.of() : List.of(item(explanation.items().get(number), number)));
+        return page(
+                explanation.items().isEmpty()
+                        ? List.of()
+                        : List.of(item(explanation.items().get(number), number)));
     }
 
     private Map<String, @Nullable Object> page(final List<Object> items) {

@@ -1,7 +1,7 @@
 package io.stowage.tools.explain;
 
-import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
@@ -64,13 +64,16 @@ public final class LastRefusals {
 
     /** From the last snapshot before a position up to that; tells where it began. */
     private long search(final long end) {
-        try (Engine engine = new SnapshotStore(directory).restore(limits, end - 1, Long.MAX_VALUE).engine();
+        try (Engine engine = new SnapshotStore(directory)
+                        .restore(limits, end - 1, Long.MAX_VALUE)
+                        .engine();
                 JournalReader reader = JournalReader.open(directory, engine.position())) {
             final long start = engine.position();
             final Outcome outcome = new Outcome();
             int delivered;
             do {
-                if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
+                if (System.nanoTime() - deadlineNs >= 0
+                        || Thread.currentThread().isInterrupted()) {
                     throw new ToolException("the journal since the last snapshot takes longer than " + LIMIT_SECONDS
                             + " s to apply; ask by 'stowage explain', or set a smaller snapshot.interval-bytes");
                 }
@@ -78,7 +81,14 @@ public final class LastRefusals {
                     sinceMs = Math.min(sinceMs, timestampMs);
                     final Reservation request = Reservation.of(position, timestampMs, buffer, offset, length);
                     outcome.result = ResultCode.OK;
-                    engine.onEntry(position, timestampMs, sessionId, buffer, offset, length, request == null ? ReplySink.NONE : outcome);
+                    engine.onEntry(
+                            position,
+                            timestampMs,
+                            sessionId,
+                            buffer,
+                            offset,
+                            length,
+                            request == null ? ReplySink.NONE : outcome);
                     if (request != null && outcome.result != ResultCode.OK) {
                         keep(request, outcome);
                     }
@@ -91,7 +101,8 @@ public final class LastRefusals {
     private void keep(final Reservation request, final Outcome outcome) {
         final List<Object> kind = List.of(request.em(), request.isReposition(), outcome.result);
         final Refusal before = byKind.get(kind);
-        byKind.putFirst(kind, new Refusal(request, outcome.item, outcome.result, before == null ? 1 : before.count() + 1));
+        byKind.putFirst(
+                kind, new Refusal(request, outcome.item, outcome.result, before == null ? 1 : before.count() + 1));
         if (byKind.size() > MAX_KEPT) {
             byKind.pollLastEntry();
         }
@@ -100,7 +111,8 @@ public final class LastRefusals {
     /** The newest first, and the time from which the journal was looked at. */
     public Map<String, @Nullable Object> json() {
         return Json.object(
-                "since", sinceMs == Long.MAX_VALUE ? null : sinceMs,
+                "since",
+                sinceMs == Long.MAX_VALUE ? null : sinceMs,
                 "refusals",
                 byKind.values().stream()
                         .map(each -> Json.object(
@@ -144,18 +156,24 @@ public final class LastRefusals {
             final int template = header.wrap(buffer, offset).templateId();
             int count = 0;
             if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
-                for (final var each : allocation.wrapAndApplyHeader(buffer, offset, header).items()) {
+                for (final var each :
+                        allocation.wrapAndApplyHeader(buffer, offset, header).items()) {
                     note(count++, each.result());
                     each.sbeSkip();
                 }
             } else if (template == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
-                for (final var each : reposition.wrapAndApplyHeader(buffer, offset, header).items()) {
+                for (final var each :
+                        reposition.wrapAndApplyHeader(buffer, offset, header).items()) {
                     note(count++, each.result());
                     each.sbeSkip();
                 }
             }
             if (count == 0) {
-                note(0, new ReplyHeaderDecoder().wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH).result());
+                note(
+                        0,
+                        new ReplyHeaderDecoder()
+                                .wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
+                                .result());
             }
         }
 
@@ -167,7 +185,8 @@ public final class LastRefusals {
         }
 
         @Override
-        public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
+        public void onEvent(
+                final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
             // Nobody has subscribed to a replay.
         }
     }

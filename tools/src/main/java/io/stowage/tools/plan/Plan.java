@@ -137,7 +137,8 @@ public final class Plan implements Callable<Integer> {
         return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
     }
 
-    static Page page(final Sandbox sandbox, final Understood understood, final WhatIfOptions whatIf, final Instant now) {
+    static Page page(
+            final Sandbox sandbox, final Understood understood, final WhatIfOptions whatIf, final Instant now) {
         final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
         return whatIf.isAsked()
                 ? new WhatIfPage(

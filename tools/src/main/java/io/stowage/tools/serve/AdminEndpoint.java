@@ -36,7 +36,8 @@ public final class AdminEndpoint {
         if (host.isEmpty() || port < 0 || port > MAX_PORT) {
             throw settings.bad(Key.ADMIN_ENDPOINT, "write HOST, HOST:PORT, or none");
         }
-        return new AdminSettings(host, port, Version.text()).withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));
+        return new AdminSettings(host, port, Version.text())
+                .withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));
     }
 
     /**

@@ -60,8 +60,10 @@ public final class ServerSettings {
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
                 .memberId(member == null ? member(settings) : member);
-        context.admin(Console.on(AdminEndpoint.of(
-                settings, context.members().member(context.memberId()).ingress()), context));
+        context.admin(Console.on(
+                AdminEndpoint.of(
+                        settings, context.members().member(context.memberId()).ingress()),
+                context));
         secrets(settings, directory, context.sessions());
         return context;
     }

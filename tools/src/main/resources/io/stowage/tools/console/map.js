@@ -99,8 +99,9 @@ function draw(canvas, sizes, width, theme) {
   const layout = layOut(canvas.group, sizes, width, nameWidth + 8);
   canvas.cells = layout.cells;
   // Most racks look as they did a moment ago.
-  const look = [mode, width, sizes.cell, devicePixelRatio, theme.track, sizes.hasNames ? layout.names.map(each => each.node.name) : '',
-    layout.cells.map(({chunk, x, y}) => `${x} ${y} ${chunk.mark?.kind ?? Math.round(50 * shareOf(chunk))}`)].join();
+  const cells = layout.cells.map(({chunk}) => chunk.mark?.kind ?? Math.round(50 * shareOf(chunk)));
+  const nodes = layout.names.map(({node}) => `${node.name} ${node.chunks.length}`);
+  const look = [mode, width, sizes.cell, devicePixelRatio, theme.track, nodes, cells].join();
   if (look === canvas.look) {
     return;
   }

@@ -2,9 +2,6 @@ package io.stowage.tools.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.stowage.tools.Cli;
 import io.stowage.tools.output.Json;
 import java.io.File;
@@ -16,12 +13,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +35,8 @@ final class Browser implements AutoCloseable {
 
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)\\.");
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Process driver;
     private String url = "";
 
@@ -64,8 +65,15 @@ final class Browser implements AutoCloseable {
                 .redirectOutput(log.toFile())
                 .start();
         final List<String> flags = new ArrayList<>(List.of(
-                "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--hide-scrollbars", "--disable-lcd-text",
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--hide-scrollbars",
+                "--disable-lcd-text",
                 "--user-data-dir=" + directory.resolve("profile")));
         if (System.getProperty("user.name").equals("root")) {
             flags.add("--no-sandbox");
@@ -79,7 +87,10 @@ final class Browser implements AutoCloseable {
                     "goog:chromeOptions", Map.of("binary", chromium.toString(), "args", flags),
                     "goog:loggingPrefs", Map.of("browser", "SEVERE", "performance", "ALL"),
                     "timeouts", Map.of("script", 120_000));
-            url += '/' + post("", Map.of("capabilities", Map.of("alwaysMatch", wishes))).get("sessionId").asString();
+            url += '/'
+                    + post("", Map.of("capabilities", Map.of("alwaysMatch", wishes)))
+                            .get("sessionId")
+                            .asString();
         } catch (final RuntimeException | AssertionError e) {
             end();
             throw e;
@@ -101,10 +112,14 @@ final class Browser implements AutoCloseable {
     }
 
     void screen(final int width, final int height, final boolean isDark) {
-        devTools("Emulation.setDeviceMetricsOverride", Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
         devTools(
                 "Emulation.setEmulatedMedia",
-                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light"))));
+                Map.of(
+                        "features",
+                        List.of(Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light"))));
     }
 
     /** The body of a function; a promise that it returns is waited for. */
@@ -114,7 +129,9 @@ final class Browser implements AutoCloseable {
 
     /** As a person sees it; empty where there is no such element. */
     String text(final String selector) {
-        return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector).asString().replace('\u00a0', ' ');
+        return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
+                .asString()
+                .replace('\u00a0', ' ');
     }
 
     void awaitText(final String selector, final String part) {
@@ -131,7 +148,8 @@ final class Browser implements AutoCloseable {
     void press(final String keys) {
         final List<Object> steps = keys.chars()
                 .mapToObj(Character::toString)
-                .<Object>flatMap(key -> Stream.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)))
+                .<Object>flatMap(key ->
+                        Stream.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)))
                 .toList();
         post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", steps))));
     }
@@ -143,10 +161,7 @@ final class Browser implements AutoCloseable {
         }
         return run("""
                 return axe.run({preload: false, resultTypes: ['violations']})
-                    .then(found => found.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html} ${node.failureSummary}`)))""")
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
+                    .then(found => found.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html} ${node.failureSummary}`)))""").valueStream().map(JsonNode::asString).toList();
     }
 
     /** Addresses that pages have asked for since the last call. */
@@ -165,12 +180,15 @@ final class Browser implements AutoCloseable {
     }
 
     private Stream<String> log(final String type) {
-        return post("/se/log", Map.of("type", type)).valueStream().map(entry -> entry.get("message").asString());
+        return post("/se/log", Map.of("type", type))
+                .valueStream()
+                .map(entry -> entry.get("message").asString());
     }
 
     /** As PNG, of what the screen shows. */
     byte[] picture() {
-        return Base64.getDecoder().decode(devTools("Page.captureScreenshot", Map.of()).get("data").asString());
+        return Base64.getDecoder()
+                .decode(devTools("Page.captureScreenshot", Map.of()).get("data").asString());
     }
 
     JsonNode devTools(final String method, final Map<String, Object> parameters) {
@@ -178,11 +196,14 @@ final class Browser implements AutoCloseable {
     }
 
     private JsonNode post(final String path, final Object body) {
-        return send(HttpRequest.newBuilder(URI.create(url + path)).POST(HttpRequest.BodyPublishers.ofString(Json.line(body))));
+        return send(HttpRequest.newBuilder(URI.create(url + path))
+                .POST(HttpRequest.BodyPublishers.ofString(Json.line(body))));
     }
 
     private JsonNode send(final HttpRequest.Builder request) {
-        final HttpResponse<String> answer = http.sendAsync(request.timeout(Duration.ofMinutes(3)).build(), HttpResponse.BodyHandlers.ofString()).join();
+        final HttpResponse<String> answer = http.sendAsync(
+                        request.timeout(Duration.ofMinutes(3)).build(), HttpResponse.BodyHandlers.ofString())
+                .join();
         assertThat(answer.statusCode()).as(answer::body).isEqualTo(200);
         return Cli.parse(answer.body()).get("value");
     }

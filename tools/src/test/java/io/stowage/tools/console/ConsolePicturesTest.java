@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class ConsolePicturesTest {
     private static final Path SAVED = Path.of("target", "console");
-    private static final Path MANUAL = System.getenv("WRITE_REFERENCE") == null ? SAVED : Path.of("..", "docs", "pictures");
+    private static final Path MANUAL =
+            System.getenv("WRITE_REFERENCE") == null ? SAVED : Path.of("..", "docs", "pictures");
     private static final int WIDE = 1_280;
     private static final int PHONE = 390;
     private static final int RACKS = 6;
@@ -59,7 +60,9 @@ class ConsolePicturesTest {
         work(stage, 55);
         browser().awaitText("h1", "All well");
         browser().awaitText(".tiles", "Nothing");
-        browser().run("document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");
+        browser()
+                .run(
+                        "document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");
         browser().click("#plan [type=submit]");
         browser().awaitText("#outcome", "full in");
         Pictures.save(browser(), WIDE, false, ".questions", MANUAL.resolve("console-healthy.png"));
@@ -83,14 +86,27 @@ class ConsolePicturesTest {
         work(full, 91);
         browser().awaitText(".verdict", "POOL_FULL");
         full.tell("connectEm", "em", 8, "incarnation", 1);
-        full.ask("reserveForAllocation", "em", 8, "version", 1, "items", List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 3, "extents", 400)));
+        full.ask(
+                "reserveForAllocation",
+                "em",
+                8,
+                "version",
+                1,
+                "items",
+                List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 3, "extents", 400)));
         browser().click("#search");
         browser().awaitText("#refusals", "Why not");
         saveTroubled("b");
 
         final Stage stuck = site();
         final Workload stopped = work(stuck, 40);
-        Stage.await(() -> stuck.run("em", "list", "--json").json().at("/0/pendingBytes").longValue() == 0, () -> "not all is reported");
+        Stage.await(
+                () -> stuck.run("em", "list", "--json")
+                                .json()
+                                .at("/0/pendingBytes")
+                                .longValue()
+                        == 0,
+                () -> "not all is reported");
         stopped.stopExtentManager();
         IntStream.rangeClosed(69, 72).forEach(chunk -> stuck.tell("removeChunk", "chunk", chunk));
         browser().awaitText(".verdict", "EM_SILENT");
@@ -100,7 +116,16 @@ class ConsolePicturesTest {
         final Stage broken = site();
         work(broken, 50);
         broken.silence(27);
-        broken.tell("diskGone", "incarnation", 1, "ip", Stage.ip(7), "port", Stage.FIRST_PORT + 2, "text", "/srv/disk3 is not mounted");
+        broken.tell(
+                "diskGone",
+                "incarnation",
+                1,
+                "ip",
+                Stage.ip(7),
+                "port",
+                Stage.FIRST_PORT + 2,
+                "text",
+                "/srv/disk3 is not mounted");
         IntStream.rangeClosed(101, 104).forEach(broken::silence);
         browser().awaitText(".map", "4 silent");
         browser().awaitText(".verdict", "DISK_GONE");
@@ -114,13 +139,17 @@ class ConsolePicturesTest {
         final Stage stage = keep(new Stage(directory.resolve("large"), 16_384));
         stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
         stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
-        IntStream.range(0, 1_000).forEach(n -> stage.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
+        IntStream.range(0, 1_000)
+                .forEach(n ->
+                        stage.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
         stage.tell("connectEm", "em", 7, "incarnation", 1);
         final List<Map<String, Object>> rows = IntStream.rangeClosed(1, 10_000)
                 .mapToObj(chunk -> ConsoleTest.row(chunk, chunk > 9_900 ? 200 : 2_400 + chunk * 7_919 % 400))
                 .toList();
         stage.tell("reportSpace", "em", 7, "version", 1, "rows", rows);
-        IntStream.range(0, 100).forEach(i -> stage.tell("diskGone", "incarnation", 1, "ip", Stage.ip(411 + i / 10), "port", Stage.FIRST_PORT + i % 10));
+        IntStream.range(0, 100)
+                .forEach(i -> stage.tell(
+                        "diskGone", "incarnation", 1, "ip", Stage.ip(411 + i / 10), "port", Stage.FIRST_PORT + i % 10));
         browser().screen(WIDE, 900, false);
 
         final String frames = """
@@ -146,9 +175,13 @@ class ConsolePicturesTest {
         }
         browser().open(stage.url());
         browser().awaitText(".map", "100 lost");
-        System.out.println("frames while the map is scrolled and updated: " + browser().run(frames).asString());
+        System.out.println("frames while the map is scrolled and updated: "
+                + browser().run(frames).asString());
 
-        assertThat(browser().run("return [...document.querySelectorAll('canvas')].flatMap(canvas => canvas.cells).length").intValue()).isEqualTo(10_000);
+        assertThat(browser()
+                        .run("return [...document.querySelectorAll('canvas')].flatMap(canvas => canvas.cells).length")
+                        .intValue())
+                .isEqualTo(10_000);
         Pictures.save(browser(), WIDE, false, ".map", SAVED.resolve("large.png"));
     }
 
@@ -177,7 +210,8 @@ class ConsolePicturesTest {
         stage.set("REPOSITION_LIMIT_PER_CHUNK", 2);
         stage.set("EM_SESSION_TIMEOUT_MS", 10_000);
         for (int n = 0; n < RACKS * NODES_PER_RACK; n++) {
-            stage.addNode("host-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
+            stage.addNode(
+                    "host-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
         }
         return stage;
     }
@@ -185,7 +219,8 @@ class ConsolePicturesTest {
     /** Fills it, and opens its page. */
     private Workload work(final Stage stage, final int percent) {
         final Workload workload = keep(new Workload(stage));
-        workload.allocate((int) (RACKS * NODES_PER_RACK * CHUNKS_PER_NODE * CHUNK_BYTES / Workload.EXTENT_BYTES * percent / 300));
+        workload.allocate(
+                (int) (RACKS * NODES_PER_RACK * CHUNKS_PER_NODE * CHUNK_BYTES / Workload.EXTENT_BYTES * percent / 300));
         browser().screen(WIDE, 900, false);
         browser().open(stage.url());
         return workload;

@@ -3,7 +3,6 @@ package io.stowage.tools.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.Objects;
 import io.stowage.tools.Cli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -53,16 +53,44 @@ class ConsoleTest {
             stage.addNode(n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * Stage.GIB);
         }
         stage.tell("connectEm", "em", 7, "incarnation", 1);
-        stage.tell("reportSpace", "em", 7, "version", 1, "rows", IntStream.rangeClosed(1, 20).mapToObj(chunk -> row(chunk, 300)).toList());
-        IntStream.range(0, 4).forEach(i -> stage.tell("diskGone", "incarnation", 1, "ip", Stage.ip(9 + i / 2), "port", Stage.FIRST_PORT + i % 2));
+        stage.tell(
+                "reportSpace",
+                "em",
+                7,
+                "version",
+                1,
+                "rows",
+                IntStream.rangeClosed(1, 20).mapToObj(chunk -> row(chunk, 300)).toList());
+        IntStream.range(0, 4)
+                .forEach(i -> stage.tell(
+                        "diskGone", "incarnation", 1, "ip", Stage.ip(9 + i / 2), "port", Stage.FIRST_PORT + i % 2));
         stage.tell("maintenance", "node", 3, "on", true);
-        stage.ask("reserveForAllocation", "em", 7, "version", 2, "items", List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 8, "extents", 1)));
+        stage.ask(
+                "reserveForAllocation",
+                "em",
+                7,
+                "version",
+                2,
+                "items",
+                List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 8, "extents", 1)));
         browser = Browser.start(directory.resolve("browser"));
     }
 
     /** Of a report: thick segments of 1 GiB. */
     static Map<String, Object> row(final int chunk, final int segments) {
-        return Map.of("chunk", chunk, "tier", "CAPACITY", "provision", "THICK", "priority", "NORMAL", "segments", segments, "bytes", segments * Stage.GIB);
+        return Map.of(
+                "chunk",
+                chunk,
+                "tier",
+                "CAPACITY",
+                "provision",
+                "THICK",
+                "priority",
+                "NORMAL",
+                "segments",
+                segments,
+                "bytes",
+                segments * Stage.GIB);
     }
 
     @AfterAll
@@ -73,8 +101,13 @@ class ConsoleTest {
     @Test
     void shouldHaveTheVerdictInTheFirstHtmlWithNamesAsText() {
         assertThat(get("/", "Host: localhost", "Accept: text/html"))
-                .contains("Content-Security-Policy: default-src 'none'; script-src 'self';", "X-Content-Type-Options: nosniff")
-                .contains("<h1 id=\"verdict\">3 things need you</h1>", "4 chunks lost: 1,200 segments not rebuilt yet", "has a copy less")
+                .contains(
+                        "Content-Security-Policy: default-src 'none'; script-src 'self';",
+                        "X-Content-Type-Options: nosniff")
+                .contains(
+                        "<h1 id=\"verdict\">3 things need you</h1>",
+                        "4 chunks lost: 1,200 segments not rebuilt yet",
+                        "has a copy less")
                 .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
                 .contains("rack &lt;img src=x onerror=alert(1)&gt;&amp;amp;\": all 4 chunks")
                 .doesNotContain("<img", "<b>");
@@ -82,14 +115,18 @@ class ConsoleTest {
 
     @Test
     void shouldGiveTheJsonOfTheCommands() {
-        assertThat(json("/console/health.json")).isEqualTo(stage.run("health", "--json").json());
+        assertThat(json("/console/health.json"))
+                .isEqualTo(stage.run("health", "--json").json());
         final JsonNode status = stage.run("status", "--json").json();
         final JsonNode served = json("/console/status.json");
         assertThat(served.propertyNames()).containsExactlyElementsOf(status.propertyNames());
         assertThat(List.of("headroom", "capacityFill", "findings", "lost"))
                 .allSatisfy(field -> assertThat(served.get(field)).isEqualTo(status.get(field)));
-        assertThat(json("/console/question?ask=plan&add=1+disk+to+each+node&drain=n1").get("whatIf"))
-                .isEqualTo(stage.run("plan", "--add", "1 disk to each node", "--drain", "n1", "--json").json().get("whatIf"));
+        assertThat(json("/console/question?ask=plan&add=1+disk+to+each+node&drain=n1")
+                        .get("whatIf"))
+                .isEqualTo(stage.run("plan", "--add", "1 disk to each node", "--drain", "n1", "--json")
+                        .json()
+                        .get("whatIf"));
     }
 
     @Test
@@ -99,10 +136,15 @@ class ConsoleTest {
         assertThat(found).hasSize(1);
         final String position = found.at("/0/position").asString();
 
-        final JsonNode item = json("/console/question?ask=explain&position=" + position).at("/items/0");
-        assertThat(json("/console/question?ask=plan&lose=n1&drain=n2").at("/whatIf/verdict").asString()).contains("to move");
+        final JsonNode item =
+                json("/console/question?ask=explain&position=" + position).at("/items/0");
+        assertThat(json("/console/question?ask=plan&lose=n1&drain=n2")
+                        .at("/whatIf/verdict")
+                        .asString())
+                .contains("to move");
 
-        final JsonNode told = stage.run("explain", "--position", position, "--json").json().at("/items/0");
+        final JsonNode told =
+                stage.run("explain", "--position", position, "--json").json().at("/items/0");
         assertThat(item.get("waysOut")).isNotEmpty().isEqualTo(told.get("waysOut"));
         assertThat(item.get("missing")).isNotEmpty().isEqualTo(told.get("missing"));
         assertThat(stage.run("chunk", "list", "--json").json()).isEqualTo(chunks);
@@ -110,15 +152,28 @@ class ConsoleTest {
 
     @Test
     void shouldAnswerOnlyToItsOwnNamesAndTheSupervisorToAny() {
-        assertThat(List.of("localhost:1", "127.0.0.1", "[::1]:5707", "10.0.0.7:80", "Storage.Example.org:443", "storage.example.org."))
-                .allSatisfy(host -> assertThat(get("/console/health.json", "Host: " + host)).as(host).startsWith("HTTP/1.1 200"));
-        assertThat(List.of("other.example.org", "localhost.example.org", "127.0.0.1.example.org", "localhost,other", ""))
-                .allSatisfy(host -> assertThat(Stream.of("/", "/console/overview.json", "/console/main.js", "/console/question?ask=refusals"))
+        assertThat(List.of(
+                        "localhost:1",
+                        "127.0.0.1",
+                        "[::1]:5707",
+                        "10.0.0.7:80",
+                        "Storage.Example.org:443",
+                        "storage.example.org."))
+                .allSatisfy(host -> assertThat(get("/console/health.json", "Host: " + host))
+                        .as(host)
+                        .startsWith("HTTP/1.1 200"));
+        assertThat(List.of(
+                        "other.example.org", "localhost.example.org", "127.0.0.1.example.org", "localhost,other", ""))
+                .allSatisfy(host -> assertThat(Stream.of(
+                                "/", "/console/overview.json", "/console/main.js", "/console/question?ask=refusals"))
                         .allSatisfy(path -> assertThat(get(path, "Host: " + host, "Accept: text/html", OWN_PAGE))
                                 .startsWith("HTTP/1.1 403")
                                 .contains("admin.host-names")));
-        assertThat(List.of("/metrics?name%5B%5D=stowage_ready", "/metrics/chunks", "/livez", "/readyz", "/version", "/"))
-                .allSatisfy(path -> assertThat(get(path, "Host: other.example.org")).as(path).startsWith("HTTP/1.1 200"));
+        assertThat(List.of(
+                        "/metrics?name%5B%5D=stowage_ready", "/metrics/chunks", "/livez", "/readyz", "/version", "/"))
+                .allSatisfy(path -> assertThat(get(path, "Host: other.example.org"))
+                        .as(path)
+                        .startsWith("HTTP/1.1 200"));
         assertThat(get("/", "Host: localhost")).contains("text/plain", "/metrics\n");
     }
 
@@ -128,14 +183,26 @@ class ConsoleTest {
         assertThat(get("/console/question?ask=plan", "Host: localhost", OWN_PAGE, "Sec-Fetch-Site: same-site"))
                 .startsWith("HTTP/1.1 403")
                 .doesNotContainIgnoringCase("Access-Control");
-        assertThat(List.of("ask=", "ask=plan&add=nonsense", "ask=plan&grow=-1", "ask=plan&add=99999+disks+to+each+node", "ask=plan&lose=" + "n".repeat(201),
-                        "ask=plan&add=@stowage.conf", "ask=explain&position=1", "ask=explain&position=../journal"))
+        assertThat(List.of(
+                        "ask=",
+                        "ask=plan&add=nonsense",
+                        "ask=plan&grow=-1",
+                        "ask=plan&add=99999+disks+to+each+node",
+                        "ask=plan&lose=" + "n".repeat(201),
+                        "ask=plan&add=@stowage.conf",
+                        "ask=explain&position=1",
+                        "ask=explain&position=../journal"))
                 .allSatisfy(query -> assertThat(get("/console/question?" + query, "Host: localhost", OWN_PAGE))
                         .as(query)
                         .startsWith("HTTP/1.1 400")
                         .contains("{\"error\":"));
-        assertThat(List.of("/console", "/console/Console.class", "/console/../version.properties", "/console/%2e%2e/version.properties"))
-                .allSatisfy(path -> assertThat(get(path, "Host: localhost")).as(path).startsWith("HTTP/1.1 404"));
+        assertThat(List.of(
+                        "/console",
+                        "/console/Console.class",
+                        "/console/../version.properties",
+                        "/console/%2e%2e/version.properties"))
+                .allSatisfy(path ->
+                        assertThat(get(path, "Host: localhost")).as(path).startsWith("HTTP/1.1 404"));
     }
 
     @Test
@@ -155,8 +222,11 @@ class ConsoleTest {
     @Test
     void shouldLeadTheKeyboardEverywhereAndKeepNamesText() {
         final Browser page = page(1_280, false);
-        page.devTools("Browser.grantPermissions", Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
-        assertThat(page.text(".tiles")).contains("To rebuild: 1,200 segments", "not known before an extent manager begins", "TiB usable");
+        page.devTools(
+                "Browser.grantPermissions",
+                Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
+        assertThat(page.text(".tiles"))
+                .contains("To rebuild: 1,200 segments", "not known before an extent manager begins", "TiB usable");
 
         choose(page, "Copy: stowage recover status");
         page.awaitText("#said", "Copied");
@@ -183,17 +253,23 @@ class ConsoleTest {
         page.awaitText("#refusals", "Asking for 7 replicas");
 
         assertThat(page.text("footer")).containsPattern("STOWAGE_DIR='/.*/a server'");
-        assertThat(page.run("return document.querySelectorAll('img, b').length").intValue()).isZero();
+        assertThat(page.run("return document.querySelectorAll('img, b').length").intValue())
+                .isZero();
         assertThat(page.violations()).isEmpty();
         assertThat(page.complaints()).isEmpty();
-        assertThat(page.requests()).contains(stage.url() + "console/lit-html.js").allMatch(url -> url.startsWith(stage.url()));
+        assertThat(page.requests())
+                .contains(stage.url() + "console/lit-html.js")
+                .allMatch(url -> url.startsWith(stage.url()));
     }
 
     @Test
     void shouldFitAPhoneInTheDarkAndOpenWhatIsClickedOrSought() {
         final Browser page = page(360, true);
-        assertThat(page.run("return getComputedStyle(document.body).backgroundColor").asString()).isEqualTo("rgb(15, 18, 22)");
-        assertThat(page.run("return document.documentElement.scrollWidth").intValue()).isEqualTo(360);
+        assertThat(page.run("return getComputedStyle(document.body).backgroundColor")
+                        .asString())
+                .isEqualTo("rgb(15, 18, 22)");
+        assertThat(page.run("return document.documentElement.scrollWidth").intValue())
+                .isEqualTo(360);
         assertThat(page.violations()).isEmpty();
 
         final String colour = """
@@ -201,7 +277,9 @@ class ConsoleTest {
                 return canvas.getContext('2d').getImageData(canvas.cells[0].x + 8, 15, 1, 1).data.join()""";
         final String full = page.run(colour, "[href$=r1] canvas").asString();
         page.click(".choices [aria-pressed=false]");
-        assertThat(page.run(colour, "[href$=r1] canvas").asString()).isEqualTo("43,51,63,255").isNotEqualTo(full);
+        assertThat(page.run(colour, "[href$=r1] canvas").asString())
+                .isEqualTo("43,51,63,255")
+                .isNotEqualTo(full);
         assertThat(page.run(colour, ".rack.lost canvas").asString()).isEqualTo("255,117,107,255");
 
         page.click("input[type=search]");
@@ -222,7 +300,9 @@ class ConsoleTest {
         stage.close();
 
         page.awaitText("h1", "No answer from the server");
-        assertThat(page.text("main")).containsPattern("The figures below are \\d.* old").contains("It last said", "4 lost");
+        assertThat(page.text("main"))
+                .containsPattern("The figures below are \\d.* old")
+                .contains("It last said", "4 lost");
         assertThat(page.run("return document.title").asString()).startsWith("No answer");
     }
 
@@ -245,7 +325,9 @@ class ConsoleTest {
     }
 
     private static String focus(final Browser page) {
-        return page.run("const at = document.activeElement; return at.ariaLabel ?? at.placeholder ?? at.textContent.trim()").asString();
+        return page.run(
+                        "const at = document.activeElement; return at.ariaLabel ?? at.placeholder ?? at.textContent.trim()")
+                .asString();
     }
 
     private JsonNode json(final String path) {
@@ -259,7 +341,8 @@ class ConsoleTest {
         final URI server = URI.create(stage.url());
         try (Socket socket = new Socket(server.getHost(), server.getPort())) {
             socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                    .write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

@@ -20,7 +20,8 @@ final class Pictures {
     private Pictures() {}
 
     /** The page from its top to the end of an element. */
-    static void save(final Browser browser, final int width, final boolean isDark, final String last, final Path file) throws IOException {
+    static void save(final Browser browser, final int width, final boolean isDark, final String last, final Path file)
+            throws IOException {
         browser.screen(width, 900, isDark);
         final int height = browser.run("""
                 scrollTo(0, 0);

@@ -52,8 +52,12 @@ final class Stage implements AutoCloseable {
                 "media.term-bytes", "1MiB",
                 "media.liveness-timeout", "60s",
                 "limits.extent-managers", "8"));
-        Stream.of("chunks", "nodes", "domains").forEach(name -> told.put("limits." + name, Integer.toString(maxChunks)));
-        Stream.of("space-rows", "staged-rows", "reservation-rows").forEach(name -> told.put("limits." + name, Integer.toString(8 * maxChunks)));
+        // A large fleet would take minutes to register with a server that sleeps between its commands.
+        told.put("server.idle", maxChunks > 1_000 ? "backoff" : "sleep");
+        Stream.of("chunks", "nodes", "domains")
+                .forEach(name -> told.put("limits." + name, Integer.toString(maxChunks)));
+        Stream.of("space-rows", "staged-rows", "reservation-rows")
+                .forEach(name -> told.put("limits." + name, Integer.toString(8 * maxChunks)));
         final StandaloneServer.Context context = ServerSettings.context(Settings.load(null, told), directory);
         // Whether the machine has several accounts must not decide what the page says.
         context.sessions().accountsFile(directory.resolve("no-accounts"));
@@ -99,11 +103,14 @@ final class Stage implements AutoCloseable {
     }
 
     /** Nodes and chunks get their ids in the order in which they are added, from 1. */
-    synchronized void addNode(final String name, final String zone, final String rack, final int chunks, final long chunkBytes) {
+    synchronized void addNode(
+            final String name, final String zone, final String rack, final int chunks, final long chunkBytes) {
         final String ip = ip(++nodeCount);
         tell("registerNode", "name", name, "dataIp", ip, "zone", zone, "rack", rack);
         for (int i = 0; i < chunks; i++) {
-            final int chunk = tell("registerChunk", "ip", ip, "port", FIRST_PORT + i).get("chunk").intValue();
+            final int chunk = tell("registerChunk", "ip", ip, "port", FIRST_PORT + i)
+                    .get("chunk")
+                    .intValue();
             capacities.put(chunk, chunkBytes);
             keepAlive(chunk);
         }
@@ -123,7 +130,16 @@ final class Stage implements AutoCloseable {
     }
 
     private void keepAlive(final int chunk) {
-        tell("keepAlive", "chunk", chunk, "incarnation", 1, "fence", "last", "tiers", Map.of("CAPACITY", Map.of("total", capacities.getOrDefault(chunk, 0L))));
+        tell(
+                "keepAlive",
+                "chunk",
+                chunk,
+                "incarnation",
+                1,
+                "fence",
+                "last",
+                "tiers",
+                Map.of("CAPACITY", Map.of("total", capacities.getOrDefault(chunk, 0L))));
     }
 
     SessionContext session(final Role role) {
@@ -132,7 +148,8 @@ final class Stage implements AutoCloseable {
 
     /** A command of the command line, for this server. */
     Cli.Result run(final String... words) {
-        return Cli.run(Stream.concat(Stream.of(words), Stream.of("--dir", directory.toString())).toArray(String[]::new));
+        return Cli.run(Stream.concat(Stream.of(words), Stream.of("--dir", directory.toString()))
+                .toArray(String[]::new));
     }
 
     @Override

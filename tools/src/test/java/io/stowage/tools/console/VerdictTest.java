@@ -20,7 +20,8 @@ class VerdictTest {
     void shouldCountWhatNeedsSomebody() {
         assertThat(verdict().title()).isEqualTo("All well");
         assertThat(verdict(HealthCode.CHUNK_REMOVING).title()).isEqualTo("Planned work is under way");
-        assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title()).isEqualTo("1 thing needs you");
+        assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title())
+                .isEqualTo("1 thing needs you");
         assertThat(verdict(HealthCode.DATA_LOST, HealthCode.CHUNK_LOST))
                 .extracting(Verdict::tone, Verdict::title)
                 .containsExactly("error", "2 things need you");
@@ -55,12 +56,20 @@ class VerdictTest {
         final String name = "'stowage em remove 1', CAPACITY";
 
         assertThat(commands(new Finding(
-                        HealthCode.POOL_FULL, Level.ERROR, "", List.of(Concern.of("pool", 1, name)), "'stowage plan' tells; pool " + name + " needs more")))
+                        HealthCode.POOL_FULL,
+                        Level.ERROR,
+                        "",
+                        List.of(Concern.of("pool", 1, name)),
+                        "'stowage plan' tells; pool " + name + " needs more")))
                 .containsExactly("stowage plan");
     }
 
     private static Verdict verdict(final HealthCode... codes) {
-        return Verdict.of(new Diagnosis(Stream.of(codes).map(code -> Finding.of(code, "", List.of())).toList()), Fleet.NONE);
+        return Verdict.of(
+                new Diagnosis(Stream.of(codes)
+                        .map(code -> Finding.of(code, "", List.of()))
+                        .toList()),
+                Fleet.NONE);
     }
 
     private static List<String> commands(final Finding finding) {

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Workload implements ExtentTable, Disks, AutoCloseable {
     static final long EXTENT_BYTES = 32 * Stage.GIB;
 
-    private static final ExtentKind KIND = ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), EXTENT_BYTES, 3);
+    private static final ExtentKind KIND =
+            ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), EXTENT_BYTES, 3);
     private static final long COPY_SECONDS = 6;
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -39,10 +40,12 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
     private long nextId = 1;
 
     Workload(final Stage stage) {
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(stage.session(Role.EXTENT_MANAGER).senderId(7).incarnation(1), this, this)
+        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
+                        stage.session(Role.EXTENT_MANAGER).senderId(7).incarnation(1), this, this)
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .maxCopies(256));
-        running = CompletableFuture.runAsync(() -> run(stage), task -> Thread.ofPlatform().daemon().start(task));
+        running = CompletableFuture.runAsync(
+                () -> run(stage), task -> Thread.ofPlatform().daemon().start(task));
     }
 
     private void run(final Stage stage) {
@@ -102,7 +105,8 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
 
     @Override
     public CompletableFuture<Long> copy(final Copy copy) {
-        return new CompletableFuture<Long>().completeOnTimeout(copy.extent().generation(), COPY_SECONDS, TimeUnit.SECONDS);
+        return new CompletableFuture<Long>()
+                .completeOnTimeout(copy.extent().generation(), COPY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
