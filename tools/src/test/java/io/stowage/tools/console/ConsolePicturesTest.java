@@ -132,6 +132,11 @@ class ConsolePicturesTest {
         saveTroubled("d");
         browser().click(".rack.lost .name");
         Pictures.save(browser(), WIDE, false, ".tiles", SAVED.resolve("cluster-d-rack.png"));
+
+        browser().press(Browser.ESCAPE);
+        endSite();
+        browser().awaitText("h1", "No answer");
+        saveTroubled("e");
     }
 
     @Test
@@ -183,6 +188,11 @@ class ConsolePicturesTest {
                         .intValue())
                 .isEqualTo(10_000);
         Pictures.save(browser(), WIDE, false, ".map", SAVED.resolve("large.png"));
+
+        final long askedNs = System.nanoTime();
+        browser().click("#plan .quiet:nth-of-type(3)");
+        browser().awaitText("#outcome", "It fits");
+        System.out.println("a what-if: " + (System.nanoTime() - askedNs) / 1_000_000 + " ms");
     }
 
     private void loseRack() {
@@ -200,11 +210,15 @@ class ConsolePicturesTest {
         Pictures.save(browser(), WIDE, false, "footer", SAVED.resolve("cluster-" + name + ".png"));
     }
 
-    /** Ends the one before. */
-    private Stage site() {
+    private void endSite() {
         while (opened.size() > 1) {
             CloseHelper.close(opened.removeLast());
         }
+    }
+
+    /** Ends the one before. */
+    private Stage site() {
+        endSite();
         final Stage stage = keep(new Stage(directory.resolve("site-" + System.nanoTime()), 1_024));
         stage.set("EXTENT_BYTES", Workload.EXTENT_BYTES);
         stage.set("REPOSITION_LIMIT_PER_CHUNK", 2);

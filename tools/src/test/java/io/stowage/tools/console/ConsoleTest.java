@@ -148,6 +148,11 @@ class ConsoleTest {
         assertThat(item.get("waysOut")).isNotEmpty().isEqualTo(told.get("waysOut"));
         assertThat(item.get("missing")).isNotEmpty().isEqualTo(told.get("missing"));
         assertThat(stage.run("chunk", "list", "--json").json()).isEqualTo(chunks);
+
+        stage.snapshot();
+        assertThat(json("/console/question?ask=refusals").get("refusals"))
+                .as("from before the snapshot")
+                .isEqualTo(found);
     }
 
     @Test
@@ -282,6 +287,9 @@ class ConsoleTest {
                 .isNotEqualTo(full);
         assertThat(page.run(colour, ".rack.lost canvas").asString()).isEqualTo("255,117,107,255");
 
+        page.click("[href$=r1] canvas");
+        page.awaitText("dialog h2", "Chunk ");
+        page.click("dialog .head button");
         page.click("input[type=search]");
         page.press("n10");
         page.click("#found a");

@@ -26,13 +26,13 @@ class OverviewsTest {
     void shouldLookOnceForAllWhoAskAndRestLongerWhereThatIsCostly() {
         assertThat(html.atOnce().apply(REQUEST)).isNull();
         for (int i = 0; i < 100; i++, nowNs += SECOND_NS / 10) {
-            html.page().apply(REQUEST);
-            json.page().apply(REQUEST);
+            ask(html);
+            ask(json);
         }
         assertThat(looks).isEqualTo(5);
 
         costNs = SECOND_NS / 2;
-        html.page().apply(REQUEST);
+        ask(html);
         nowNs += 5 * SECOND_NS;
         assertThat(json.atOnce().apply(REQUEST)).isNotNull();
         nowNs += SECOND_NS;
@@ -41,16 +41,20 @@ class OverviewsTest {
 
     @Test
     void shouldGiveOthersTheLastLookWhileTheNextIsTakenUnlessItIsLongAgo() {
-        html.page().apply(REQUEST);
+        ask(html);
 
         nowNs += 3 * SECOND_NS;
         meanwhile = () -> assertThat(json.atOnce().apply(REQUEST)).isNotNull();
-        html.page().apply(REQUEST);
+        ask(html);
         nowNs += 60 * SECOND_NS;
         meanwhile = () -> assertThat(json.atOnce().apply(REQUEST)).isNull();
-        html.page().apply(REQUEST);
+        ask(html);
 
         assertThat(looks).isEqualTo(3);
+    }
+
+    private static void ask(final Route route) {
+        assertThat(route.page().apply(REQUEST)).isNotNull();
     }
 
     private Overview look() {
