@@ -7,7 +7,7 @@ import io.stowage.tools.output.Json;
 final class Answers {
     /** Nothing from another origin, no script or style within a page, no frame around it, and no HTML made of text but by lit-html. */
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self'; "
                     + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html";
 
     private Answers() {}

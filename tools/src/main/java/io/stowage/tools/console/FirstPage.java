@@ -19,7 +19,7 @@ final class FirstPage {
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <title>%s · Stowage</title>
-            <link rel="icon" href="console/%s.svg">
+            <link rel="icon" href="data:,">
             <link rel="stylesheet" href="console/console.css">
             <script type="module" src="console/main.js"></script>
             <body>
@@ -34,7 +34,6 @@ final class FirstPage {
             </div>
             """.formatted(
                         text(verdict.title()),
-                        verdict.tone(),
                         text(about),
                         time.truncatedTo(ChronoUnit.SECONDS),
                         verdict.tone(),

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** The scripts, the style and the icons: a fixed list, each read from the class path when it is first asked for. Belongs to the thread of the port. */
+/** The scripts and the style: a fixed list, each read from the class path when it is first asked for. Belongs to the thread of the port. */
 final class PageFiles {
     private static final String LIBRARY = "lit-html.js";
 
@@ -29,14 +29,9 @@ final class PageFiles {
             "place.js",
             "whatif.js",
             "refusals.js",
-            "console.css",
-            "ok.svg",
-            "planned.svg",
-            "warn.svg",
-            "error.svg");
+            "console.css");
 
-    private static final Map<String, String> TYPES =
-            Map.of("js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+    private static final Map<String, String> TYPES = Map.of("js", "text/javascript", "css", "text/css");
 
     private final Map<String, Answer> read = new HashMap<>();
 

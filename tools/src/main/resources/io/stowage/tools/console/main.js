@@ -72,8 +72,9 @@ function show() {
   document.getElementById('first')?.replaceWith(root);
   document.title = `${shown.title} · Stowage`;
   const icon = document.querySelector('link[rel=icon]');
-  if (!icon.href.endsWith(`/${shown.tone}.svg`)) {
-    icon.href = `console/${shown.tone}.svg`;
+  const sign = getComputedStyle(root.querySelector('.sign')).backgroundImage.slice('url("'.length, -2);
+  if (icon.getAttribute('href') !== sign) {
+    icon.href = sign;
   }
   drawMap();
   showPlace();

@@ -1,12 +1,12 @@
 // The verdict and its findings: what FirstPage.java writes, with links and buttons.
 import {html, nothing} from './lit-html.js';
-import {command, count} from './parts.js';
+import {command, count, unbroken} from './parts.js';
 
 const place = ({name, link, detail}) => html`<li>${link ? html`<a href=${link}>${name}</a>` : name}${detail ? `: ${detail}` : ''}</li>`;
 
 const finding = item => html`
   <article class="finding ${item.tone}">
-    <h2><span class="tag">${item.label}</span> <span>${item.reason}</span></h2>
+    <h2><span class="tag">${item.label}</span> <span>${unbroken(item.reason)}</span></h2>
     <dl>
       ${item.places.length ? html`
         <dt>Where</dt><dd><ul class="places">${item.places.map(place)}${item.more ? html`<li>and ${count(item.more)} more</li>` : nothing}</ul></dd>` : nothing}

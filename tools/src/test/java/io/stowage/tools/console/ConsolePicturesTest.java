@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ class ConsolePicturesTest {
                         "document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");
         browser().click("#plan [type=submit]");
         browser().awaitText("#outcome", "full in");
-        Pictures.save(browser(), WIDE, false, ".questions", MANUAL.resolve("console-healthy.png"));
+        Pictures.save(browser(), WIDE, false, ".questions .card", MANUAL.resolve("console-healthy.png"));
 
         IntStream.rangeClosed(45, 52).forEach(chunk -> stage.tell("removeChunk", "chunk", chunk));
         browser().awaitText("h1", "Planned work");
@@ -166,6 +167,8 @@ class ConsolePicturesTest {
                     scrollTo(0, 400 + 4 * (gaps.length % 200));
                     gaps.length < 900 ? requestAnimationFrame(frame) : done(gaps.sort((a, b) => a - b));
                 })).then(() => `median ${gaps[450].toFixed(1)} ms, 99 % ${gaps[891].toFixed(1)} ms, longest ${gaps[899].toFixed(1)} ms`)""";
+        System.out.println("load of the machine: "
+                + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         browser().open(stage.url() + "livez");
         System.out.println("frames of an empty page: " + browser().run(frames).asString());
         for (int visit = 1; visit <= 5; visit++) {
@@ -191,7 +194,7 @@ class ConsolePicturesTest {
 
         final long askedNs = System.nanoTime();
         browser().click("#plan .quiet:nth-of-type(3)");
-        browser().awaitText("#outcome", "It fits");
+        browser().awaitText("#outcome", "to move");
         System.out.println("a what-if: " + (System.nanoTime() - askedNs) / 1_000_000 + " ms");
     }
 

@@ -149,7 +149,7 @@ class ConsoleTest {
         assertThat(item.get("missing")).isNotEmpty().isEqualTo(told.get("missing"));
         assertThat(stage.run("chunk", "list", "--json").json()).isEqualTo(chunks);
 
-        stage.snapshot();
+        stage.run("snapshot").text();
         assertThat(json("/console/question?ask=refusals").get("refusals"))
                 .as("from before the snapshot")
                 .isEqualTo(found);
@@ -264,7 +264,7 @@ class ConsoleTest {
         assertThat(page.complaints()).isEmpty();
         assertThat(page.requests())
                 .contains(stage.url() + "console/lit-html.js")
-                .allMatch(url -> url.startsWith(stage.url()));
+                .allMatch(url -> url.startsWith(stage.url()) || url.startsWith("data:"));
     }
 
     @Test

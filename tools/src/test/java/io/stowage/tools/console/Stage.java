@@ -142,10 +142,6 @@ final class Stage implements AutoCloseable {
                 Map.of("CAPACITY", Map.of("total", capacities.getOrDefault(chunk, 0L))));
     }
 
-    void snapshot() {
-        Cli.run("snapshot", directory.toString()).text();
-    }
-
     SessionContext session(final Role role) {
         return connection.newSession(role);
     }
