@@ -10,6 +10,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import io.stowage.tools.config.Settings;
+import io.stowage.tools.console.Console;
 import io.stowage.tools.door.HttpsDoor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ public final class ServerSettings {
                 .directory(directory)
                 .limits(limitsOfOne(settings, directory))
                 .datagramPort(datagramPort(settings))
-                .https(HttpsDoor::new)
-                .admin(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)));
+                .https(HttpsDoor::new);
+        context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
             context.clusterId(uuid(settings, cluster));
@@ -62,8 +63,10 @@ public final class ServerSettings {
                 .members(settings.string(Key.CLUSTER_MEMBERS))
                 .https(HttpsDoor::new)
                 .memberId(member == null ? member(settings) : member);
-        context.admin(AdminEndpoint.of(
-                settings, context.members().member(context.memberId()).ingress()));
+        context.admin(Console.on(
+                AdminEndpoint.of(
+                        settings, context.members().member(context.memberId()).ingress()),
+                context));
         secrets(settings, directory, context.sessions());
         return context;
     }
