@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
-project(Stowage VERSION 0.3.0 DESCRIPTION "Stowage's client for storage daemons" LANGUAGES CXX)
+project(Stowage VERSION 0.3.0 DESCRIPTION "Stowage's clients for storage daemons and extent managers" LANGUAGES CXX)
 
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
@@ -27,6 +27,36 @@ target_include_directories(stowage PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOUR
                                           $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_include_directories(stowage SYSTEM PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/generated>)
 
+# Extent managers speak TLS. They are a library of their own, so that storage daemons need no OpenSSL.
+find_package(OpenSSL 1.1.1)
+if(OpenSSL_FOUND)
+  add_library(
+    stowage_extent_manager STATIC
+    src/extent/copies.cpp
+    src/extent/core_requests.cpp
+    src/extent/core_session.cpp
+    src/extent/extent_protocol.cpp
+    src/extent/ledger.cpp
+    src/extent/move_picker.cpp
+    src/extent/outbox.cpp
+    src/extent/quotas.cpp
+    src/extent/replies.cpp
+    src/extent/reports.cpp
+    src/extent/reposition_queue.cpp
+    src/tls/extent_manager_client.cpp
+    src/tls/framed_stream.cpp
+    src/tls/tls_session.cpp
+    src/tls/tls_stream.cpp)
+  add_library(Stowage::extent_manager ALIAS stowage_extent_manager)
+  target_link_libraries(stowage_extent_manager PUBLIC stowage PRIVATE OpenSSL::SSL)
+  set_target_properties(stowage_extent_manager PROPERTIES EXPORT_NAME extent_manager CXX_EXTENSIONS OFF
+                                                          POSITION_INDEPENDENT_CODE ON)
+  install(TARGETS stowage_extent_manager EXPORT StowageExtentManagerTargets)
+  install(EXPORT StowageExtentManagerTargets NAMESPACE Stowage:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Stowage)
+else()
+  message(STATUS "No OpenSSL: the client for extent managers is neither built nor tested")
+endif()
+
 install(TARGETS stowage EXPORT StowageTargets)
 install(DIRECTORY include/stowage generated/stowage_codecs DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(EXPORT StowageTargets NAMESPACE Stowage:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Stowage)
@@ -43,6 +73,9 @@ endif()
 
 set(strict -Wall -Wextra -Wpedantic -Wconversion)
 target_compile_options(stowage PRIVATE ${strict})
+if(OpenSSL_FOUND)
+  target_compile_options(stowage_extent_manager PRIVATE ${strict})
+endif()
 
 add_executable(daemon examples/daemon.cpp)
 target_link_libraries(daemon PRIVATE stowage)
@@ -50,7 +83,20 @@ target_compile_options(daemon PRIVATE ${strict})
 
 include(CTest)
 if(BUILD_TESTING)
-  add_executable(
+  find_package(GTest)
+  function(add_stowage_test name)
+    add_executable(${name} ${ARGN})
+    target_compile_options(${name} PRIVATE ${strict})
+    if(GTest_FOUND)
+      target_compile_definitions(${name} PRIVATE STOWAGE_GOOGLETEST)
+      target_link_libraries(${name} PRIVATE GTest::gtest_main)
+    else()
+      target_sources(${name} PRIVATE test/check.cpp)
+    endif()
+    add_test(NAME ${name} COMMAND ${name})
+  endfunction()
+
+  add_stowage_test(
     stowage_test
     test/chunk_client_test.cpp
     test/datagram_seal_test.cpp
@@ -59,13 +105,14 @@ if(BUILD_TESTING)
     test/secrets_file_test.cpp
     test/sha256_test.cpp)
   target_link_libraries(stowage_test PRIVATE stowage ${CMAKE_DL_LIBS})
-  target_compile_options(stowage_test PRIVATE ${strict})
-  find_package(GTest)
-  if(GTest_FOUND)
-    target_compile_definitions(stowage_test PRIVATE STOWAGE_GOOGLETEST)
-    target_link_libraries(stowage_test PRIVATE GTest::gtest_main)
-  else()
-    target_sources(stowage_test PRIVATE test/check.cpp)
+
+  if(OpenSSL_FOUND)
+    add_stowage_test(extent_manager_test test/extent_manager_client_test.cpp test/fake_tls_server.cpp)
+    target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL)
+
+    # The Java tests compare it with their SDK.
+    add_executable(puppet test/puppet.cpp)
+    target_link_libraries(puppet PRIVATE stowage_extent_manager)
+    target_compile_options(puppet PRIVATE ${strict})
   endif()
-  add_test(NAME stowage_test COMMAND stowage_test)
 endif()

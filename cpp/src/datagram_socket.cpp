@@ -55,7 +55,7 @@ Endpoint::Endpoint(const std::string &text) {
     const bool isNumber = !port.empty() && port.size() <= 5 && port.find_first_not_of("0123456789") == std::string::npos;
     if (host.empty() || (!isBracketed && host.find(':') != std::string::npos) || !isNumber || std::stoi(port) == 0 ||
         std::stoi(port) > 65'535) {
-        throw std::invalid_argument("'" + text + "' does not say where the server takes datagrams; write host:5708, or "
+        throw std::invalid_argument("'" + text + "' does not say where the server listens; write host:port, or "
                                     "all members of a cluster with commas between them");
     }
     if (isBracketed) {

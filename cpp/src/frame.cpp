@@ -8,7 +8,7 @@ std::int64_t Identity::writeTo(codecs::CommandHeader &header) {
         .correlationId(++lastCorrelationId)
         .incarnation(incarnation)
         .sender(sender)
-        .role(codecs::Role::CHUNK)
+        .role(role)
         .putReserved(0, 0, 0);
     return lastCorrelationId;
 }

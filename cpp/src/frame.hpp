@@ -14,6 +14,7 @@ struct Identity {
     std::int64_t clusterLow = 0;
     std::int64_t incarnation = 0;
     std::uint32_t sender = 0;
+    codecs::Role::Value role = codecs::Role::CHUNK;
     std::int64_t lastCorrelationId = 0;
 
     std::int64_t writeTo(codecs::CommandHeader &header);

@@ -18,7 +18,8 @@ constexpr std::size_t kProofLength = 256;
 
 }  // namespace
 
-Handshake::Handshake(const std::vector<std::uint8_t> &secret, Identity &identity) : secret_(secret), identity_(identity) {
+Handshake::Handshake(const std::vector<std::uint8_t> &secret, Identity &identity, Carrier carrier)
+    : secret_(secret), identity_(identity), carrier_(carrier) {
     // Answers of a handshake have no seal. Who cannot read the requests cannot guess what to answer to.
     identity_.lastCorrelationId = std::int64_t{std::random_device{}()} << 16;
 }
@@ -30,14 +31,14 @@ std::size_t Handshake::encodeConnectRequest(char *buffer, std::size_t capacity) 
     askingId_ = askingId_ == 0 ? nextId : askingId_;
     request.header().correlationId(askingId_);
     // A server sends no more than it received. With this text a request is as long as a refusal without words.
-    request.putResponseChannel("datagram", 8);
+    request.putResponseChannel("datagram", carrier_ == Carrier::Datagrams ? 8 : 0);
     return codecs::MessageHeader::encodedLength() + request.encodedLength();
 }
 
 std::size_t Handshake::encodeChallengeResponse(char *buffer, std::size_t capacity) {
     Sha256::Digest proof{};
     if (!secret_.empty()) {
-        proof = sessionProof(secret_.data(), secret_.size(), nonce_, sessionId_, codecs::Role::CHUNK, identity_.sender);
+        proof = sessionProof(secret_.data(), secret_.size(), nonce_, sessionId_, identity_.role, identity_.sender);
     }
     std::memset(buffer, 0, kProofLength);
     codecs::ChallengeResponse response;
@@ -45,7 +46,7 @@ std::size_t Handshake::encodeChallengeResponse(char *buffer, std::size_t capacit
     identity_.writeTo(response.header());
     response.header().correlationId(provingId_);
     std::memcpy(response.proof(), proof.data(), proof.size());
-    return kProofLength;
+    return carrier_ == Carrier::Datagrams ? kProofLength : codecs::ChallengeResponse::sbeBlockAndHeaderLength();
 }
 
 Handshake::Heard Handshake::onFrame(const Frame &frame) {
@@ -81,7 +82,7 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
                     "the server speaks another major version of the protocol; use builds of the same one"};
         return Heard::Refused;
     }
-    if (id != provingId_) {
+    if (id != provingId_ && carrier_ == Carrier::Datagrams) {
         return Heard::Nothing;
     }
     if (identity_.clusterHigh == 0 && identity_.clusterLow == 0) {
@@ -91,6 +92,10 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
     sessionId_ = event.sessionId();
     schemaVersion_ = event.actingVersion();
     return Heard::Open;
+}
+
+bool isFinal(ResultCode::Value result) {
+    return result == ResultCode::WRONG_CLUSTER || result == ResultCode::FENCED || result == ResultCode::NOT_AUTHORISED;
 }
 
 std::string textOf(codecs::SessionEvent &event) {

@@ -23,7 +23,10 @@ public:
         Refused,    ///< There will be no session, see refusal().
     };
 
-    Handshake(const std::vector<std::uint8_t> &secret, Identity &identity);
+    /// What carries the frames. Over TLS nothing is padded, and a client's certificate may stand for its proof.
+    enum class Carrier { Datagrams, Tls };
+
+    Handshake(const std::vector<std::uint8_t> &secret, Identity &identity, Carrier carrier = Carrier::Datagrams);
 
     /// Begins anew: nothing counts that answers what was said before.
     void begin() { askingId_ = provingId_ = 0; }
@@ -51,6 +54,7 @@ private:
 
     const std::vector<std::uint8_t> &secret_;
     Identity &identity_;
+    Carrier carrier_;
     std::int64_t askingId_ = 0;   ///< Of the requests that await a challenge; 0: none.
     std::int64_t provingId_ = 0;  ///< Of the proof that awaits its verdict; 0: none.
     std::int64_t sessionId_ = 0;
@@ -58,6 +62,9 @@ private:
     Nonce nonce_{};
     Refusal refusal_{};
 };
+
+/// Whether a session that was refused so will never be opened.
+bool isFinal(ResultCode::Value result);
 
 /// What the server says of a session that it refused or closed, for people.
 std::string textOf(codecs::SessionEvent &event);

@@ -38,9 +38,7 @@ std::vector<std::uint8_t> parseHex(const std::string &text) {
     return text.size() % 2 == 0 ? bytes : std::vector<std::uint8_t>{};
 }
 
-}  // namespace
-
-std::vector<std::uint8_t> readChunkSecret(const std::string &file) {
+std::vector<std::uint8_t> readSecret(const std::string &file, const std::string &role) {
     struct stat status {};
     std::ifstream lines(file);
     if (stat(file.c_str(), &status) != 0 || !lines) {
@@ -50,28 +48,28 @@ std::vector<std::uint8_t> readChunkSecret(const std::string &file) {
         throw std::runtime_error("the secrets file " + file + " may be used by others than its owner; run 'chmod 600 " +
                                  file + "', and create new secrets if they may have been read");
     }
-    std::vector<std::uint8_t> secret;
     std::string line;
     while (std::getline(lines, line)) {
         line = strip(line);
         const std::size_t equals = line.find('=');
-        if (line.rfind('#', 0) == 0 || equals == std::string::npos || strip(line.substr(0, equals)) != "CHUNK") {
+        if (line.rfind('#', 0) == 0 || equals == std::string::npos || strip(line.substr(0, equals)) != role) {
             continue;
         }
-        if (!secret.empty()) {
-            throw std::runtime_error("the secrets file " + file + " has two secrets of CHUNK; remove one of them");
-        }
-        secret = parseHex(strip(line.substr(equals + 1)));
+        std::vector<std::uint8_t> secret = parseHex(strip(line.substr(equals + 1)));
         if (secret.size() < kMinLength) {
             // The line itself is never repeated in a message: it holds a secret.
-            throw std::runtime_error("the secret of CHUNK in " + file + " is not a hexadecimal number of at least " +
+            throw std::runtime_error("the secret of " + role + " in " + file + " is not a hexadecimal number of at least " +
                                      std::to_string(kMinLength) + " bytes");
         }
+        // While secrets are changed, a file has several of one role: the new one stands first.
+        return secret;
     }
-    if (secret.empty()) {
-        throw std::runtime_error("the secrets file " + file + " has no secret of CHUNK; copy the one of the server");
-    }
-    return secret;
+    throw std::runtime_error("the secrets file " + file + " has no secret of " + role + "; copy the one of the server");
 }
+
+}  // namespace
+
+std::vector<std::uint8_t> readChunkSecret(const std::string &file) { return readSecret(file, "CHUNK"); }
+std::vector<std::uint8_t> readExtentManagerSecret(const std::string &file) { return readSecret(file, "EXTENT_MANAGER"); }
 
 }  // namespace stowage

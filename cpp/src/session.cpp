@@ -20,10 +20,6 @@ constexpr std::uint64_t kKeepsSessionSinceSchema = 3;
 constexpr int kReceiveLimit = 16;
 constexpr int kHandshakeReceiveLimit = 64;
 
-bool isFinal(ResultCode::Value result) {
-    return result == ResultCode::WRONG_CLUSTER || result == ResultCode::FENCED || result == ResultCode::NOT_AUTHORISED;
-}
-
 }  // namespace
 
 Session::Session(const ChunkClient::Context &context, Identity &identity, Listener &listener)

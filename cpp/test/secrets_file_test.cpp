@@ -36,6 +36,13 @@ TEST(SecretsFile, HoldsTheSecretOfChunks) {
     EXPECT_EQ(hex(secret.data(), secret.size()), kSecret);
 }
 
+TEST(SecretsFile, GivesTheFirstSecretOfARoleWhileSecretsAreChanged) {
+    const std::string other(32, 'f');
+    const SecretsFile file("CHUNK=" + kSecret + "\nEXTENT_MANAGER=" + other + "\nCHUNK=" + other + "\nEXTENT_MANAGER=" + kSecret);
+    EXPECT_EQ(hex(stowage::readChunkSecret(file.name).data(), 16), kSecret);
+    EXPECT_EQ(hex(stowage::readExtentManagerSecret(file.name).data(), 16), other);
+}
+
 TEST(SecretsFile, IsRefusedWhereItIsOpenOrWrong) {
     EXPECT_THROW(stowage::readChunkSecret("/nowhere/secrets"), std::runtime_error);
     EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=" + kSecret, 0640).name), std::runtime_error);
@@ -43,6 +50,4 @@ TEST(SecretsFile, IsRefusedWhereItIsOpenOrWrong) {
     EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=0001").name), std::runtime_error);
     EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=" + kSecret + "0").name), std::runtime_error);
     EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=" + kSecret + "xy").name), std::runtime_error);
-    EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=" + kSecret + "\nCHUNK=" + kSecret).name),
-                 std::runtime_error);
 }

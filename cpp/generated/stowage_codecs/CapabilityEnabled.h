@@ -90,19 +90,28 @@
 #define SBE_NULLVALUE_UINT64 (std::numeric_limits<std::uint64_t>::max)()
 
 
+#include "Provision.h"
 #include "ReplyHeader.h"
+#include "Funnel.h"
 #include "MessageHeader.h"
 #include "Tier.h"
 #include "Health.h"
+#include "Priority.h"
 #include "BooleanType.h"
+#include "SilenceHold.h"
+#include "Purpose.h"
 #include "VarStringEncoding.h"
 #include "GroupSizeEncoding.h"
 #include "Reason.h"
 #include "AdminState.h"
+#include "RepositionKind.h"
 #include "Role.h"
+#include "CommandKind.h"
+#include "DrainMode.h"
 #include "CommandHeader.h"
 #include "Isolation.h"
 #include "IpAddress.h"
+#include "MigrateStrategy.h"
 #include "ResultCode.h"
 
 namespace stowage {

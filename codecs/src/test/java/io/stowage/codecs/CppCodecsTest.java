@@ -29,7 +29,7 @@ class CppCodecsTest {
     private static final Path HEADERS = Path.of("..", "cpp", "generated");
     private static final String NAMESPACE = "stowage.codecs";
 
-    /** What the C++ client sends and understands; the other messages would be some two megabytes more. */
+    /** What the C++ clients send and understand; the other messages would be megabytes more. */
     private static final Set<String> MESSAGES = Set.of(
             "ConnectRequest",
             "Challenge",
@@ -44,7 +44,37 @@ class CppCodecsTest {
             "KeepAlive",
             "KeepAliveReply",
             "CommandReply",
-            "CapabilityEnabled");
+            "CapabilityEnabled",
+            "SessionKeepAlive",
+            "ConnectEm",
+            "ConnectEmReply",
+            "ReservationsQuery",
+            "ReservationsReply",
+            "EmHeartbeat",
+            "EmHeartbeatReply",
+            "ReserveForAllocation",
+            "ReserveForAllocationReply",
+            "FreeForAllocation",
+            "ReserveForReposition",
+            "ReserveForRepositionReply",
+            "EndRepositions",
+            "ReportSpaceBegin",
+            "ReportSpaceRows",
+            "ReportSpaceEnd",
+            "ReportSpaceReply",
+            "SpaceDelta",
+            "RemoveExtents",
+            "UpdateProvision",
+            "ChunksQuery",
+            "ChunksReply",
+            "LeaseOwnerQuery",
+            "LeaseOwnerReply",
+            "LeaseOwnerHint",
+            "TopologyChanged",
+            "ReportWanted",
+            "SlotsFreed",
+            "ModeChanged",
+            "ChunkStateChanged");
 
     @TempDir
     private Path made = Path.of("");

@@ -1,0 +1,115 @@
+#pragma once
+
+#include "copies.hpp"
+#include "move_picker.hpp"
+#include "quotas.hpp"
+
+namespace stowage {
+
+/// The parts of an extent manager, and what is between them.
+struct ExtentProtocol::Core {
+    ///     Disconnected -> Connect -> AwaitConnect -> (the first time: QueryVersions -> AwaitVersions) -> Ready
+    enum class State { Disconnected, Connect, AwaitConnect, QueryVersions, AwaitVersions, Ready, Stopped };
+
+    /// A request that has not ended.
+    struct Request {
+        enum class Kind { Allocation, Reposition, GiveBack, Abandon };
+
+        Kind kind;
+        std::int64_t version;
+        Time sent;
+        std::vector<SpaceClass> classes;  ///< Of an allocation's items.
+    };
+
+    explicit Core(Context context);
+
+    int step();
+
+    // core_session.cpp: making itself known, heartbeats, events
+
+    void onDisconnected();
+    void stop(const std::optional<Refusal> &refusal);
+    int pollConnect();
+    void onConnectRefused(const reply::Verdict &verdict);
+    void becomeReady(std::int64_t usedVersion);
+    int pollHeartbeat();
+    void onMoves(const reply::Heartbeat &answer);
+    void onStanding(const reply::Standing &standing, Time sent);
+    void renewLease(Time sent);
+    int expireLease(Time at);
+    void onResult(const reply::Verdict &verdict);
+
+    void on(std::monostate) {}
+    void on(const reply::Verdict &verdict);
+    void on(const reply::Connected &answer);
+    void on(const reply::Reservations &answer);
+    void on(const reply::Heartbeat &answer);
+    void on(const reply::Topology &news);
+    void on(const reply::Loads &news);
+    void on(const reply::Allowance &news);
+    void on(const reply::ReportWanted &news);
+    void on(const ChunkStatus &news);
+    void on(const reply::Chunks &page) { tell(settings.onChunks, page.rows, page.next); }
+    void on(const reply::LeaseOwners &answer) { tell(settings.onLeaseOwners, answer.request, answer.ranked); }
+    void on(const reply::LeaseHint &news) { tell(settings.onLeaseHint, news.chunk, news.mayOwn); }
+    void on(const reply::Capabilities &news) { tell(settings.onCapabilities, news.enabled); }
+
+    // core_requests.cpp: from the sending of a request to its end
+
+    [[nodiscard]] Offer::Result mayAsk() const;
+    Offer send(Request::Kind kind, std::int64_t version, const std::function<Offer()> &encode);
+    Offer giveBack(const std::vector<Segment> &segments);
+    void abandon(const std::vector<Segment> &segments);
+    void on(reply::Allocated &answer);
+    void on(reply::Repositioned &answer);
+    [[nodiscard]] const Request *awaited(std::int64_t id, Request::Kind kind) const;
+    void endWithoutGrant(const reply::Verdict &verdict);
+    int expireRequests(Time sentBy);
+    [[nodiscard]] bool isAnyBelow(std::int64_t version) const;
+
+    const Context settings;
+    Time now;
+    State state = State::Disconnected;
+
+    Outbox outbox;
+    Ledger ledger;
+    Reports reports{settings, ledger, outbox};
+    Copies copies{settings, ledger, outbox, reports};
+    Quotas quotas{settings};
+    RepositionQueue queue;
+    MovePicker picker{settings, queue, reports};
+
+    std::map<std::int64_t, Request> inFlight;       ///< By correlation id, so the oldest is the first.
+    std::map<std::int64_t, std::int64_t> deferred;  ///< Their versions.
+
+    Awaited connect;
+    Backoff connectBackoff{settings};
+    bool wasConnected = false;
+    /// What is still under way from a lost session must not touch what the next one reserves.
+    bool mustRaiseVersion = false;
+    std::int64_t lastReportedVersion = 0;
+    std::int64_t extentBytes = 0;
+    std::int64_t thinBlockBytes = 0;
+
+    Awaited heartbeat;
+    std::optional<Time> lastBeat;  ///< Not set: the next is due.
+    bool needsRecover = false;
+    DiskFindings findings;
+    std::int64_t heldTopologyVersion = 0;
+    std::int64_t plan = 0;
+    bool hasToldMoves = false;
+
+    /// Slots may be used for the server's session time after the last command was *sent* that it has answered. The server counts
+    /// from when it took that, which is later: so the application is told to stop before its slots go to others.
+    Nanoseconds leaseTime{0};
+    Time leaseRenewed;
+    bool isLeaseInForce = false;
+    std::int64_t expiredReposition = 0;
+
+    // What the application was told last.
+    reply::Topology topology{-1, -1};
+    std::optional<Modes> modes;
+    std::optional<std::uint32_t> performanceLoadPpm;
+};
+
+}  // namespace stowage

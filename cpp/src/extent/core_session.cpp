@@ -1,0 +1,302 @@
+#include "../handshake.hpp"
+#include "core.hpp"
+
+namespace stowage {
+
+ExtentProtocol::Core::Core(Context context)
+    : settings(std::move(context)), queue(settings, [this](const std::vector<const Reposition *> &items) {
+          return send(Request::Kind::Reposition, ledger.version(), [&] { return outbox.reposition(ledger.version(), items); });
+      }) {
+    outbox.identity.role = codecs::Role::EXTENT_MANAGER;
+    outbox.identity.sender = settings.id;
+    outbox.identity.incarnation = settings.incarnation;
+}
+
+int ExtentProtocol::Core::step() {
+    int work = expireRequests(now - settings.requestTimeout);
+    work += reports.expireDeltas(now);
+    work += expireLease(now);
+    if (state != State::Ready) {
+        return work + pollConnect();
+    }
+    work += pollHeartbeat();
+    work += reports.sendDeltas(now);
+    work += copies.poll(now);
+    work += picker.poll(extentBytes);
+    work += queue.poll(now);
+    return work + reports.poll(now, [this](std::int64_t version) { return isAnyBelow(version); });
+}
+
+void ExtentProtocol::Core::onDisconnected() {
+    outbox.sink = nullptr;
+    state = state == State::Stopped ? state : State::Disconnected;
+    connect = heartbeat = {};
+    connectBackoff.endPause();
+    lastBeat.reset();
+    reports.onDisconnected();
+    copies.onDisconnected();
+    queue.onDisconnected();
+    mustRaiseVersion |= expireRequests(Time::max()) > 0;
+}
+
+void ExtentProtocol::Core::stop(const std::optional<Refusal> &refusal) {
+    connect = {};
+    if (std::exchange(state, State::Stopped) != State::Stopped && refusal) {
+        tell(settings.onStopped, *refusal);
+    }
+}
+
+int ExtentProtocol::Core::pollConnect() {
+    if ((state == State::AwaitConnect || state == State::AwaitVersions) && !connect.mayStillCome(now, settings)) {
+        state = state == State::AwaitConnect ? State::Connect : State::QueryVersions;
+        connect = {};
+        connectBackoff.onFailure(now);
+        return 1;
+    }
+    if ((state != State::Connect && state != State::QueryVersions) || connectBackoff.isPausing(now)) {
+        return 0;
+    }
+    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities) : outbox.queryReservations();
+    if (!offer) {
+        return 0;
+    }
+    connect = {offer.request, now};
+    state = state == State::Connect ? State::AwaitConnect : State::AwaitVersions;
+    return 1;
+}
+
+void ExtentProtocol::Core::on(const reply::Connected &answer) {
+    if (state != State::AwaitConnect || !connect.is(answer.verdict.request)) {
+        return;
+    }
+    if (answer.verdict.result != ResultCode::OK) {
+        onConnectRefused(answer.verdict);
+        return;
+    }
+    wasConnected = true;
+    lastReportedVersion = answer.lastVersion;
+    extentBytes = answer.extentBytes;
+    thinBlockBytes = answer.thinBlockBytes;
+    on(answer.standing.topology);
+    if (answer.standing.isReportWanted) {
+        reports.want();
+    }
+    copies.onConnected(answer.standing.repositions);
+    quotas.onConnected();
+    onStanding(answer.standing, std::exchange(connect, {}).sent);
+    reports.onConnected(lastReportedVersion);
+    // A server with an older state may have lost reservations: what is given back of them must not take from new ones.
+    mustRaiseVersion |= lastReportedVersion < reports.acceptedVersion();
+    connectBackoff.onSuccess();
+    if (ledger.isStarted()) {
+        becomeReady(lastReportedVersion);
+    } else {
+        state = State::QueryVersions;
+    }
+}
+
+/// The first version is above every reservation that an earlier incarnation has left, so that the first report settles them all.
+void ExtentProtocol::Core::on(const reply::Reservations &answer) {
+    if (state == State::AwaitVersions && connect.is(answer.request)) {
+        becomeReady(std::max(lastReportedVersion, answer.highestVersion));
+    }
+}
+
+void ExtentProtocol::Core::onConnectRefused(const reply::Verdict &verdict) {
+    connect = {};
+    if (verdict.reason == Reason::INCARNATION_TOO_OLD && !wasConnected) {
+        // One that has just started is the newest, whatever the clock said that gave it its incarnation.
+        outbox.identity.incarnation = verdict.expected + 1;
+        state = State::Connect;
+    } else if (isFinal(verdict.result) || verdict.result == ResultCode::MALFORMED) {
+        stop(verdict.refusal());
+    } else {
+        connectBackoff.onFailure(now);
+        state = State::Connect;
+        tell(settings.onNotTaken, verdict.refusal());
+    }
+}
+
+void ExtentProtocol::Core::becomeReady(std::int64_t usedVersion) {
+    state = State::Ready;
+    connect = {};
+    if (std::exchange(mustRaiseVersion, false) || !ledger.isStarted() || usedVersion > ledger.version()) {
+        reports.raiseFloor(usedVersion);
+        reports.raise();
+        reports.want();
+    }
+    tell(settings.onReady);
+}
+
+/// One beat at a time. One without a reply is not repeated: the next says the same.
+int ExtentProtocol::Core::pollHeartbeat() {
+    const auto isOver = [&](Nanoseconds interval) { return !lastBeat || now - *lastBeat >= interval; };
+    const bool isDue = settings.heartbeatInterval.count() != 0 && (quotas.isUrgent() || isOver(settings.heartbeatInterval));
+    const bool keepsSlots = leaseTime.count() != 0 && (copies.holdsSlots() || quotas.isAnyRunning()) &&
+                            now - leaseRenewed >= leaseTime / 3 && isOver(leaseTime / 3);
+    if (heartbeat.mayStillCome(now, settings) || !(isDue || keepsSlots)) {
+        return 0;
+    }
+    const Missing &missing = queue.missing();
+    const Offer offer = outbox.heartbeat({heldTopologyVersion, needsRecover || missing.slotsNeeded > 0,
+                                          settings.onMoves || settings.movable, missing, findings,
+                                          quotas.news(outbox.maxEntries())});
+    if (!offer) {
+        // A late answer to the beat before must not count for the quotas that were listed for this one.
+        heartbeat = {};
+        return 0;
+    }
+    copies.onBeatSent();
+    heartbeat = {offer.request, now};
+    lastBeat = now;
+    return 1;
+}
+
+void ExtentProtocol::Core::on(const reply::Heartbeat &answer) {
+    if (!heartbeat.is(answer.verdict.request)) {
+        return;
+    }
+    const Time sent = std::exchange(heartbeat, {}).sent;
+    if (answer.verdict.result != ResultCode::OK) {
+        onResult(answer.verdict);
+        return;
+    }
+    on(answer.standing.topology);
+    on(answer.loads);
+    // One that is under way may well be what is wanted; the next beat asks again.
+    if (answer.standing.isReportWanted && reports.isIdle()) {
+        reports.want();
+    }
+    onStanding(answer.standing, sent);
+    copies.onBeat(answer.standing.repositions);
+    quotas.onBeatAnswered();
+    for (const reply::Allowance &quota : answer.quotas) {
+        quotas.onAllowed(quota);
+    }
+    if (settings.onMoves || settings.movable) {
+        onMoves(answer);
+    }
+}
+
+void ExtentProtocol::Core::onMoves(const reply::Heartbeat &answer) {
+    if (std::exchange(plan, answer.plan) != answer.plan) {
+        picker.onPlan(plan);
+        if (std::exchange(hasToldMoves, false)) {
+            tell(settings.onMovesVoid);
+        }
+    }
+    for (const reply::Move &move : answer.moves) {
+        hasToldMoves = true;
+        if (settings.movable) {
+            picker.onMoves(move);
+        }
+        tell(settings.onMoves, move.chunk, move.tier, move.bytes);
+    }
+}
+
+/// This clock cannot tell what happened before a restart, or while the machine was suspended: the server names what has expired.
+void ExtentProtocol::Core::onStanding(const reply::Standing &standing, Time sent) {
+    renewLease(sent);
+    leaseTime = standing.sessionTimeout;
+    if (standing.expiredReposition && *standing.expiredReposition != expiredReposition) {
+        expiredReposition = *standing.expiredReposition;
+        copies.stopUpTo(expiredReposition);
+    }
+}
+
+void ExtentProtocol::Core::renewLease(Time sent) {
+    expireLease(sent);
+    leaseRenewed = isLeaseInForce ? std::max(leaseRenewed, sent) : sent;
+    isLeaseInForce = true;
+    quotas.resume();
+}
+
+int ExtentProtocol::Core::expireLease(Time at) {
+    if (!isLeaseInForce || leaseTime.count() == 0 || at - leaseRenewed <= leaseTime) {
+        return 0;
+    }
+    isLeaseInForce = false;
+    quotas.suspend();
+    copies.stopUpTo(std::numeric_limits<std::int64_t>::max());
+    if (quotas.isAnyRunning()) {
+        tell(settings.onStopCommands);
+    }
+    return 1;
+}
+
+void ExtentProtocol::Core::on(const reply::Verdict &verdict) {
+    if (connect.is(verdict.request)) {
+        onConnectRefused(verdict);
+        return;
+    }
+    if (heartbeat.is(verdict.request)) {
+        heartbeat = {};
+    } else if (inFlight.count(verdict.request) != 0) {
+        endWithoutGrant(verdict);
+    } else if (!copies.onReply(verdict) && !reports.onReply(verdict, now)) {
+        // It comes too late.
+        return;
+    }
+    onResult(verdict);
+}
+
+/// What a result means beyond the request that it ends.
+void ExtentProtocol::Core::onResult(const reply::Verdict &verdict) {
+    const ResultCode::Value result = verdict.result;
+    if (result == ResultCode::STALE_VERSION && verdict.reason == Reason::VERSION_BELOW_REPORT) {
+        reports.raiseFloor(verdict.expected);
+    }
+    // NOT_READY does not say whose report is missing: another of ours helps only if none is in force.
+    if (result == ResultCode::STALE_VERSION || result == ResultCode::LEDGER_MISMATCH ||
+        (result == ResultCode::NOT_READY && !reports.isInStep()) ||
+        (result == ResultCode::BUSY && verdict.reason == Reason::VERSIONS_IN_FLIGHT)) {
+        reports.want();
+    } else if (result == ResultCode::UNKNOWN_EM && state == State::Ready) {
+        // The server has forgotten this extent manager, and what it had reserved.
+        state = State::Connect;
+        mustRaiseVersion = true;
+        reports.diverge();
+        reports.want();
+    } else if (result == ResultCode::FENCED || result == ResultCode::WRONG_CLUSTER) {
+        stop(verdict.refusal());
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::Topology &news) {
+    if (news.version != topology.version || news.nodeMapVersion != topology.nodeMapVersion) {
+        topology = news;
+        tell(settings.onTopology, news.version, news.nodeMapVersion);
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::Loads &news) {
+    if (!modes || modes->migrate != news.modes.migrate || modes->drain != news.modes.drain || modes->elevate != news.modes.elevate) {
+        modes = news.modes;
+        tell(settings.onModes, news.modes);
+    }
+    if (news.performanceLoadPpm && news.performanceLoadPpm != performanceLoadPpm) {
+        performanceLoadPpm = news.performanceLoadPpm;
+        tell(settings.onPerformanceLoad, *news.performanceLoadPpm);
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::Allowance &news) {
+    if (news.kind == CommandKind::RECOVER || news.kind == CommandKind::MIGRATE) {
+        queue.onSlotsFreed(news.chunk, news.allowed);
+    } else {
+        quotas.onAllowed(news);
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::ReportWanted &news) {
+    if (news.em == settings.id) {
+        reports.want();
+    }
+}
+
+void ExtentProtocol::Core::on(const ChunkStatus &news) {
+    queue.onChunkChanged(news.chunk);
+    tell(settings.onChunkChanged, news);
+}
+
+}  // namespace stowage

@@ -1,0 +1,195 @@
+#include "replies.hpp"
+
+#include "frame_sink.hpp"
+
+#include <stowage_codecs/CapabilityEnabled.h>
+#include <stowage_codecs/ChunkStateChanged.h>
+#include <stowage_codecs/ChunksReply.h>
+#include <stowage_codecs/CommandReply.h>
+#include <stowage_codecs/ConnectEmReply.h>
+#include <stowage_codecs/EmHeartbeatReply.h>
+#include <stowage_codecs/LeaseOwnerHint.h>
+#include <stowage_codecs/LeaseOwnerReply.h>
+#include <stowage_codecs/ModeChanged.h>
+#include <stowage_codecs/ReportSpaceReply.h>
+#include <stowage_codecs/ReportWanted.h>
+#include <stowage_codecs/ReservationsReply.h>
+#include <stowage_codecs/ReserveForAllocationReply.h>
+#include <stowage_codecs/ReserveForRepositionReply.h>
+#include <stowage_codecs/SlotsFreed.h>
+#include <stowage_codecs/TopologyChanged.h>
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+
+namespace stowage::reply {
+namespace {
+
+constexpr auto kTrue = codecs::BooleanType::TRUE;
+
+std::int64_t bytesOf(std::uint64_t field) { return static_cast<std::int64_t>(field); }
+Reason::Value reasonOf(Reason::Value field) { return field == Reason::NULL_VALUE ? Reason::NONE : field; }
+
+template <typename Number>
+std::optional<Number> unlessNull(Number value, Number null) {
+    return value == null ? std::nullopt : std::optional(value);
+}
+
+template <typename Message>
+Verdict verdictOf(Message &message) {
+    const auto &header = message.header();
+    return {header.correlationId(), header.result(), header.reason(), message.expected(), message.found()};
+}
+
+template <typename Message>
+Standing standingOf(const Message &message) {
+    const auto timeoutMs = unlessNull(message.sessionTimeoutMs(), Message::sessionTimeoutMsNullValue());
+    return {{message.topologyVersion(), message.nodeMapVersion()},
+            message.reportWanted() == kTrue,
+            unlessNull(message.repositions(), Message::repositionsNullValue()).value_or(0),
+            std::chrono::milliseconds(timeoutMs.value_or(0)),
+            timeoutMs ? std::optional(message.expiredReposition()) : std::nullopt};
+}
+
+template <typename Message>
+Loads loadsOf(const Message &message) {
+    return {{message.migrate(), message.drain(), message.elevate() == kTrue},
+            unlessNull(message.performanceLoadPpm(), Message::performanceLoadPpmNullValue())};
+}
+
+template <typename Entry>
+Allowance allowanceOf(const Entry &entry) {
+    return {entry.kind(), entry.chunk(), entry.grant(), entry.allowed()};
+}
+
+template <typename Entry>
+ChunkStatus statusOf(const Entry &entry) {
+    return {entry.chunk(), entry.health(), entry.adminState(), entry.isolation()};
+}
+
+template <typename Group>
+std::vector<std::uint32_t> chunksOf(Group &group) {
+    std::vector<std::uint32_t> chunks;
+    group.forEach([&](auto &entry) { chunks.push_back(entry.chunk()); });
+    return chunks;
+}
+
+Segment granted(std::uint32_t chunk, std::uint64_t bytes) {
+    if (chunk == 0 || bytesOf(bytes) <= 0) {
+        throw std::runtime_error("a segment without a chunk or a size");
+    }
+    return {chunk, {}, bytesOf(bytes), 0};
+}
+
+std::string textOf(const codecs::IpAddress &ip) {
+    in6_addr address{};
+    for (int i = 0; i < 16; i++) {
+        address.s6_addr[i] = static_cast<std::uint8_t>((i < 8 ? ip.high() : ip.low()) >> (56 - i % 8 * 8));
+    }
+    char text[INET6_ADDRSTRLEN] = {};
+    return IN6_IS_ADDR_V4MAPPED(&address) ? inet_ntop(AF_INET, &address.s6_addr[12], text, sizeof text)
+                                          : inet_ntop(AF_INET6, &address, text, sizeof text);
+}
+
+Any read(codecs::CommandReply &message) { return verdictOf(message); }
+Any read(codecs::ReportSpaceReply &message) { return verdictOf(message); }
+Any read(codecs::LeaseOwnerReply &message) { return LeaseOwners{message.header().correlationId(), chunksOf(message.ranked())}; }
+Any read(codecs::LeaseOwnerHint &message) { return LeaseHint{message.chunk(), message.preferred() == message.chunk()}; }
+Any read(codecs::ReportWanted &message) { return ReportWanted{message.em()}; }
+Any read(codecs::CapabilityEnabled &message) { return Capabilities{message.capabilities()}; }
+Any read(codecs::TopologyChanged &message) { return Topology{message.topologyVersion(), message.nodeMapVersion()}; }
+Any read(codecs::ModeChanged &message) { return loadsOf(message); }
+Any read(codecs::SlotsFreed &message) { return allowanceOf(message); }
+Any read(codecs::ChunkStateChanged &message) { return statusOf(message); }
+
+Any read(codecs::ConnectEmReply &message) {
+    return Connected{verdictOf(message), standingOf(message), message.lastVersion(), bytesOf(message.extentBytes()),
+                     bytesOf(message.thinBlockBytes())};
+}
+
+Any read(codecs::ReservationsReply &message) {
+    Reservations all{message.header().correlationId(), 0};
+    message.rows().forEach([&](auto &row) { all.highestVersion = std::max(all.highestVersion, row.version()); });
+    return all;
+}
+
+Any read(codecs::EmHeartbeatReply &message) {
+    Heartbeat beat{verdictOf(message), standingOf(message), loadsOf(message), message.plan(), {}, {}};
+    message.quotas().forEach([&](auto &quota) { beat.quotas.push_back(allowanceOf(quota)); });
+    message.moves().forEach([&](auto &move) { beat.moves.push_back({move.source(), move.tier(), bytesOf(move.bytes())}); });
+    return beat;
+}
+
+Any read(codecs::ReserveForAllocationReply &message) {
+    Allocated all{verdictOf(message), {}};
+    message.items().forEach([&](auto &item) {
+        auto &extents = all.grants.emplace_back(Grant{item.result(), reasonOf(item.reason()), {}}).extents;
+        item.chunks().forEach([&](auto &entry) {
+            if (extents.empty() || extents.back().size() >= item.segmentsPerExtent()) {
+                extents.emplace_back().reserve(item.segmentsPerExtent());
+            }
+            extents.back().push_back(granted(entry.chunk(), item.segmentBytes()));
+        });
+    });
+    return all;
+}
+
+Any read(codecs::ReserveForRepositionReply &message) {
+    Repositioned all{verdictOf(message), {}};
+    message.items().forEach([&](auto &item) {
+        const Copy copy{unlessNull(item.reposition(), item.repositionNullValue()).value_or(0),
+                        item.result() == ResultCode::OK ? granted(item.destination(), item.segmentBytes()) : Segment{},
+                        chunksOf(item.ranked())};
+        all.items.push_back({item.result(), reasonOf(item.reason()), copy});
+    });
+    return all;
+}
+
+Any read(codecs::ChunksReply &message) {
+    Chunks page{{}, message.next()};
+    message.rows().forEach(
+        [&](auto &row) { page.rows.push_back({statusOf(row), textOf(row.ip()), row.port(), row.node(), row.pool()}); });
+    return page;
+}
+
+template <typename Message, typename... Others>
+Any readOneOf(const Frame &frame) {
+    if (frame.templateId() == Message::sbeTemplateId()) {
+        auto message = frame.as<Message>();
+        // Only an older schema has fewer fields.
+        if (message.actingVersion() >= Message::sbeSchemaVersion() && message.encodedLength() < Message::sbeBlockLength()) {
+            throw std::runtime_error("fields are missing");
+        }
+        return read(message);
+    }
+    if constexpr (sizeof...(Others) > 0) {
+        return readOneOf<Others...>(frame);
+    }
+    return {};
+}
+
+}  // namespace
+
+Refusal Verdict::refusal() const {
+    if (result == ResultCode::NULL_VALUE) {
+        return {result, reason, 0, 0, "no reply came"};
+    }
+    return {result, reason, expected, found,
+            std::string(ResultCode::c_str(result)) + " " + Reason::c_str(reason) + " (expected " + std::to_string(expected) +
+                ", found " + std::to_string(found) + ")"};
+}
+
+Any decode(const Frame &frame) {
+    try {
+        return readOneOf<codecs::ReserveForAllocationReply, codecs::CommandReply, codecs::ReserveForRepositionReply,
+                         codecs::SlotsFreed, codecs::EmHeartbeatReply, codecs::ReportSpaceReply, codecs::ConnectEmReply,
+                         codecs::ReservationsReply, codecs::ChunksReply, codecs::LeaseOwnerReply, codecs::LeaseOwnerHint,
+                         codecs::ReportWanted, codecs::CapabilityEnabled, codecs::TopologyChanged, codecs::ModeChanged,
+                         codecs::ChunkStateChanged>(frame);
+    } catch (const std::runtime_error &damage) {
+        throw BadFrame("message " + std::to_string(frame.templateId()) + " is damaged (" + damage.what() + ")");
+    }
+}
+
+}  // namespace stowage::reply

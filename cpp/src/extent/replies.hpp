@@ -1,0 +1,125 @@
+#pragma once
+
+#include "../frame.hpp"
+
+#include <stowage/space.hpp>
+
+#include <variant>
+
+/// What a server sends to an extent manager, as plain values.
+namespace stowage::reply {
+
+/// The answer to a command. Alone: to one that has nothing to tell, or was refused as a whole.
+struct Verdict {
+    std::int64_t request = 0;
+    ResultCode::Value result = ResultCode::NULL_VALUE;  ///< That: no answer came.
+    Reason::Value reason = Reason::NONE;
+    std::int64_t expected = 0;
+    std::int64_t found = 0;
+
+    [[nodiscard]] Refusal refusal() const;
+};
+
+struct Topology {
+    std::int64_t version;
+    std::int64_t nodeMapVersion;
+};
+
+/// What the answers to a connect and to a heartbeat have in common. Low levels of the rules tell no slots.
+struct Standing {
+    Topology topology;
+    bool isReportWanted;
+    std::size_t repositions;                   ///< That hold slots; 0 also where none are counted.
+    std::chrono::milliseconds sessionTimeout;  ///< 0: slots are never taken back.
+    std::optional<std::int64_t> expiredReposition;
+};
+
+struct Connected {
+    Verdict verdict;
+    Standing standing;
+    std::int64_t lastVersion;
+    std::int64_t extentBytes;
+    std::int64_t thinBlockBytes;
+};
+
+struct Reservations {
+    std::int64_t request;
+    std::int64_t highestVersion;
+};
+
+/// Slots that are free at a chunk, or the quota of sinks or elevates.
+struct Allowance {
+    CommandKind::Value kind;
+    std::uint32_t chunk;
+    std::int64_t grant;
+    int allowed;
+};
+
+struct Loads {
+    Modes modes;
+    std::optional<std::uint32_t> performanceLoadPpm;
+};
+
+struct Move {
+    std::uint32_t chunk;
+    Tier::Value tier;
+    std::int64_t bytes;
+};
+
+struct Heartbeat {
+    Verdict verdict;
+    Standing standing;
+    Loads loads;
+    std::int64_t plan;
+    std::vector<Allowance> quotas;
+    std::vector<Move> moves;
+};
+
+/// Replies repeat neither class nor version: their segments lack both.
+struct Allocated {
+    Verdict verdict;
+    std::vector<Grant> grants;
+};
+
+struct Repositioned {
+    struct Item {
+        ResultCode::Value result;
+        Reason::Value reason;
+        Copy copy;  ///< With all sources that were ranked; number 0: it was given none.
+    };
+
+    Verdict verdict;
+    std::vector<Item> items;
+};
+
+struct Chunks {
+    std::vector<ChunkInfo> rows;
+    std::uint32_t next;
+};
+
+struct LeaseOwners {
+    std::int64_t request;
+    std::vector<std::uint32_t> ranked;
+};
+
+struct LeaseHint {
+    std::uint32_t chunk;
+    bool mayOwn;
+};
+
+struct ReportWanted {
+    std::uint32_t em;
+};
+
+struct Capabilities {
+    std::uint64_t enabled;
+};
+
+/// The first: a message that is not known here.
+using Any = std::variant<std::monostate, Verdict, Connected, Reservations, Heartbeat, Allocated, Repositioned, Chunks, LeaseOwners,
+                         LeaseHint, ReportWanted, Capabilities, Topology, Loads, Allowance, ChunkStatus>;
+
+/// Throws BadFrame where the frame ends before its message does.
+Any decode(const Frame &frame);
+
+}  // namespace stowage::reply

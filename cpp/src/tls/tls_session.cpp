@@ -1,0 +1,278 @@
+#include "tls_session.hpp"
+
+#include "../lookup.hpp"
+
+#include <stowage/secrets_file.hpp>
+#include <stowage_codecs/SessionClose.h>
+#include <stowage_codecs/SessionKeepAlive.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace stowage {
+namespace {
+
+constexpr std::chrono::seconds kKeepAliveInterval{1};
+constexpr std::chrono::seconds kSilence{5};
+
+/// A member that stands still must not keep a client from the others for long. Each that does not answer adds a half.
+constexpr std::chrono::seconds kFirstPatience{2};
+
+constexpr int kFramesPerPoll = 64;
+
+/// More than any message of the session itself has.
+constexpr std::size_t kWordsLength = 256;
+
+std::string nameOf(const Endpoint &endpoint) {
+    return (endpoint.host.find(':') == std::string::npos ? endpoint.host : "[" + endpoint.host + "]") + ":" + endpoint.port;
+}
+
+std::chrono::nanoseconds firstPatience(const ExtentManagerClient::Context &context, std::size_t members) {
+    return members == 1 ? context.connectTimeout : std::min<std::chrono::nanoseconds>(kFirstPatience, context.connectTimeout);
+}
+
+}  // namespace
+
+TlsSession::TlsSession(ExtentManagerClient::Context context, Identity &identity, Listener listener)
+    : context_(std::move(context)),
+      identity_(identity),
+      listener_(std::move(listener)),
+      members_(Endpoint::parse(context_.server)),
+      handshake_(secret_, identity, Handshake::Carrier::Tls),
+      random_(std::random_device{}()),
+      delay_(context_.reconnectDelay),
+      patience_(firstPatience(context_, members_.size())),
+      member_(members_.size() - 1) {
+    if (std::min({context_.connectTimeout, context_.reconnectDelay, context_.maxReconnectDelay}).count() <= 0) {
+        throw std::invalid_argument("connectTimeout, reconnectDelay and maxReconnectDelay must be positive");
+    }
+    if (context_.certificateFile.empty() != context_.keyFile.empty()) {
+        throw std::invalid_argument("a certificate needs its key; name certificateFile and keyFile, or neither");
+    }
+    readFiles();
+}
+
+void TlsSession::readFiles() {
+    credentials_ = TlsCredentials(context_.caFile, context_.certificateFile, context_.keyFile);
+    if (!context_.secretsFile.empty()) {
+        secret_ = readExtentManagerSecret(context_.secretsFile);
+    }
+}
+
+int TlsSession::poll(Time now) {
+    now_ = now;
+    try {
+        return advance();
+    } catch (const BrokenStream &failure) {
+        fail(failure.what());
+    } catch (const BadFrame &failure) {
+        fail(std::string("the server has sent what cannot be right: ") + failure.what());
+    }
+    return 1;
+}
+
+int TlsSession::advance() {
+    int work = 0;
+    switch (state_) {
+        case State::Closed: return 0;
+        case State::Open: work = receive(); return work + (link_ ? keepAlive() : 0);
+        case State::BackingOff:
+            if (now_ < deadline_) {
+                return 0;
+            }
+            beginRound();
+            return 1;
+        case State::LookingUp: work = lookUpMember(); break;
+        case State::Greeting: work = receive(); break;
+        case State::Connecting:
+            if (link_->stream().connect()) {
+                char words[kWordsLength];
+                handshake_.begin();
+                link_->offer(words, handshake_.encodeConnectRequest(words, sizeof words));
+                enter(State::Greeting);
+                return 1;
+            }
+            break;
+    }
+    if (state_ >= State::LookingUp && state_ <= State::Greeting && now_ >= deadline_) {
+        patience_ = std::min(patience_ + patience_ / 2, context_.connectTimeout);
+        throw BrokenStream(state_ == State::LookingUp    ? "the name service did not answer; check the name, or use an address"
+                           : state_ == State::Connecting ? "nobody answers; check that the server runs, and that TCP passes"
+                                                         : "it speaks TLS, but did not open the session in time; check its load");
+    }
+    return work;
+}
+
+/// Begins behind the member that was tried last: after a lost session that one is least likely to lead.
+void TlsSession::beginRound() {
+    try {
+        readFiles();
+    } catch (const std::runtime_error &failure) {
+        backOff(std::string("no session: ") + failure.what());
+        return;
+    }
+    failures_.clear();
+    round_.clear();
+    addresses_.clear();
+    for (std::size_t i = 1; i <= members_.size(); i++) {
+        round_.push_back((member_ + i) % members_.size());
+    }
+    tryNext();
+}
+
+void TlsSession::tryNext() {
+    if (!addresses_.empty()) {
+        enter(State::LookingUp);
+    } else if (!round_.empty()) {
+        member_ = round_.front();
+        round_.pop_front();
+        enter(State::LookingUp);
+    } else {
+        backOff("no session: " + failures_);
+    }
+}
+
+int TlsSession::lookUpMember() {
+    if (addresses_.empty()) {
+        const auto answer = lookUp(members_[member_]);
+        if (!answer) {
+            return 0;
+        }
+        if (answer->addresses.empty()) {
+            throw BrokenStream(answer->why);
+        }
+        addresses_.assign(answer->addresses.begin(), answer->addresses.end());
+    }
+    const SocketAddress address = addresses_.front();
+    addresses_.pop_front();
+    link_ = std::make_unique<FramedStream>(*credentials_, members_[member_].host, address);
+    enter(State::Connecting);
+    return 1;
+}
+
+void TlsSession::enter(State state) {
+    state_ = state;
+    deadline_ = now_ + patience_;
+}
+
+int TlsSession::receive() {
+    link_->flush();
+    int count = 0;
+    for (; count < kFramesPerPoll && link_; count++) {
+        const std::optional<Frame> frame = link_->receive();
+        if (!frame) {
+            break;
+        }
+        unansweredSince_.reset();
+        if (state_ == State::Greeting) {
+            onGreeting(*frame);
+        } else if (frame->templateId() != codecs::SessionEvent::sbeTemplateId()) {
+            listener_.onFrame(*frame, now_);
+        } else if (auto event = frame->as<codecs::SessionEvent>();
+                   event.closed() == codecs::BooleanType::TRUE || event.result() != ResultCode::OK) {
+            throw BrokenStream("the server closed the session: " + textOf(event));
+        }
+    }
+    return count;
+}
+
+void TlsSession::onGreeting(const Frame &frame) {
+    if (frame.templateId() == codecs::SessionEvent::sbeTemplateId()) {
+        // Not every refusal names a request.
+        if (auto event = frame.as<codecs::SessionEvent>(); event.result() == ResultCode::NOT_LEADER) {
+            preferLeader(textOf(event));
+            throw BrokenStream("this member does not lead; check that a majority runs, and that all are named");
+        } else if (isFinal(event.result())) {
+            const Refusal refusal{event.result(), event.reason(), 0, 0, "the server refused the session: " + textOf(event)};
+            close();
+            listener_.onRefusedForGood(refusal);
+            return;
+        } else if (event.result() != ResultCode::OK) {
+            throw BrokenStream("the server refused the session: " + textOf(event));
+        }
+    }
+    char words[kWordsLength];
+    switch (handshake_.onFrame(frame)) {
+        case Handshake::Heard::Nothing: break;
+        case Handshake::Heard::Challenge: link_->offer(words, handshake_.encodeChallengeResponse(words, sizeof words)); break;
+        case Handshake::Heard::Open: onOpen(frame); break;
+        case Handshake::Heard::Refused: throw BrokenStream(handshake_.refusal().text);
+    }
+}
+
+void TlsSession::onOpen(const Frame &verdict) {
+    const std::uint32_t told = verdict.as<codecs::SessionEvent>().maxCommandLength();
+    maxFrameLength_ = told == 0 || told == codecs::SessionEvent::maxCommandLengthNullValue() ? FramedStream::kMaxFrameLength : told;
+    state_ = State::Open;
+    delay_ = context_.reconnectDelay;
+    patience_ = firstPatience(context_, members_.size());
+    keepAliveAt_ = now_ + kKeepAliveInterval;
+    listener_.onOpen();
+}
+
+/// Only a member of the list is tried: a server cannot send a client elsewhere.
+void TlsSession::preferLeader(const std::string &named) {
+    const auto leader = std::find_if(round_.begin(), round_.end(), [&](std::size_t each) { return nameOf(members_[each]) == named; });
+    if (leader != round_.end()) {
+        std::rotate(round_.begin(), leader, leader + 1);
+        addresses_.clear();
+    }
+}
+
+/// Silence counts from a keepalive on, so that a program that has stood still itself does not blame the server.
+int TlsSession::keepAlive() {
+    if (unansweredSince_ && now_ - *unansweredSince_ >= kSilence) {
+        throw BrokenStream("the server does not answer any more; check that it runs");
+    }
+    if (now_ < keepAliveAt_) {
+        return 0;
+    }
+    keepAliveAt_ = now_ + kKeepAliveInterval;
+    unansweredSince_ = unansweredSince_.value_or(now_);
+    sendWithSessionId<codecs::SessionKeepAlive>();
+    return 1;
+}
+
+template <typename Message>
+void TlsSession::sendWithSessionId() {
+    char words[kWordsLength] = {};
+    Message message;
+    message.wrapAndApplyHeader(words, 0, sizeof words).sessionId(handshake_.sessionId());
+    identity_.writeTo(message.header());
+    link_->offer(words, Message::sbeBlockAndHeaderLength());
+}
+
+void TlsSession::close() {
+    if (std::exchange(state_, State::Closed) == State::Open) {
+        sendWithSessionId<codecs::SessionClose>();
+        link_->flush();
+    }
+    link_.reset();
+}
+
+void TlsSession::fail(const std::string &why) {
+    link_.reset();
+    const std::string text = nameOf(members_[member_]) + ": " + why;
+    if (state_ == State::Open) {
+        state_ = State::BackingOff;
+        listener_.onLost();
+        backOff("session lost: " + text);
+        return;
+    }
+    if (failures_.find(text) == std::string::npos) {
+        failures_ += (failures_.empty() ? "" : ". ") + text;
+    }
+    tryNext();
+}
+
+/// Each pause is shortened by up to a half at random, so that clients that lost their server together do not all come back at once.
+void TlsSession::backOff(const std::string &text) {
+    state_ = State::BackingOff;
+    deadline_ = now_ + delay_ - Nanoseconds(std::uniform_int_distribution<std::int64_t>(0, delay_.count() / 2)(random_));
+    delay_ = std::min(delay_ * 2, context_.maxReconnectDelay);
+    if (context_.onTrouble) {
+        context_.onTrouble(text);
+    }
+}
+
+}  // namespace stowage

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <openssl/ssl.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// A key and a certificate that has signed itself, in temporary files: so it is its own authority.
+struct Certificate {
+    /// The names as OpenSSL writes them: "IP:127.0.0.1,DNS:localhost".
+    explicit Certificate(const std::string &names, long validForSeconds = 3600);
+    ~Certificate();
+    Certificate(const Certificate &) = delete;
+
+    std::string file;
+    std::string keyFile;
+};
+
+/// The TLS port of a server, on loopback and in the test's thread, with one connection at a time. It opens sessions and returns
+/// keepalives, takes any extent manager and its reports, and leaves all other frames unanswered.
+class FakeTlsServer {
+public:
+    /// With an authority for clients, it asks for their certificate and no proof.
+    explicit FakeTlsServer(const Certificate &own, const Certificate *ofClients = nullptr);
+    ~FakeTlsServer();
+
+    [[nodiscard]] std::string endpoint(const std::string &host = "127.0.0.1") const { return host + ":" + std::to_string(port_); }
+
+    void poll();
+    void sendBytes(const std::string &bytes);
+
+    /// A reply to a reservation, with so many items of one segment each.
+    static std::string grant(std::int64_t request, int items);
+    static std::string framed(const std::string &frame);
+
+    /// Without a word of TLS, as when a process is killed.
+    void cut();
+
+    bool reads = true;
+    bool speaksStowage = true;
+    bool speaksOnlyTls12 = false;
+    std::string leader;  ///< Not empty: it follows that one.
+    std::vector<std::uint8_t> secret;
+    std::uint32_t maxCommandLength = 512 << 10;
+
+    int connections = 0;
+    std::vector<std::string> frames;  ///< All that have arrived.
+
+private:
+    void onFrame(std::string frame);
+
+    SSL_CTX *context_;
+    SSL *ssl_ = nullptr;
+    int listener_;
+    int socket_ = -1;
+    std::uint16_t port_ = 0;
+    std::string in_;
+    std::string out_;
+};
