@@ -185,7 +185,7 @@ public:
 
     [[nodiscard]] std::size_t requestsInFlight() const;
 
-    /// Segments in the queue that do not run yet.
+    /// Segments in the queue that do not run yet, without those that are postponed.
     [[nodiscard]] std::size_t repositionsWaiting() const;
 
     /// What the ledger holds now.

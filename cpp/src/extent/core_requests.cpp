@@ -73,7 +73,7 @@ Offer ExtentProtocol::Core::giveBack(const std::vector<Segment> &segments) {
 void ExtentProtocol::Core::abandon(const std::vector<Segment> &segments) {
     requireOneKind(segments);
     for (std::size_t sent = 0, count = 0; sent < segments.size(); sent += count) {
-        count = std::min(segments.size() - sent, outbox.maxEntries());
+        count = std::min(segments.size() - sent, outbox.maxChunks());
         if (!send(Request::Kind::Abandon, segments.front().version, [&] { return outbox.giveBack(&segments[sent], count); })) {
             reports.want();
             return;

@@ -113,9 +113,11 @@ Offer Outbox::send(std::size_t entries, Fill fill) {
     return sink->offer(buffer_.data(), length) ? Offer{Offer::Result::Sent, request} : Offer{Offer::Result::BackPressured};
 }
 
-std::size_t Outbox::maxEntries() const {
+std::size_t Outbox::maxEntries() const { return roomFor(kRowLength); }
+
+std::size_t Outbox::roomFor(std::size_t entryLength) const {
     const std::size_t length = std::max(sink == nullptr ? 0 : sink->maxFrameLength(), kOverhead);
-    return std::clamp<std::size_t>((length - kOverhead) / kRowLength, 2, kMaxEntries);
+    return std::clamp<std::size_t>((length - kOverhead) / entryLength, 2, kMaxEntries);
 }
 
 Offer Outbox::connect(std::uint64_t capabilities) {

@@ -60,8 +60,11 @@ public:
     Identity identity;
     FrameSink *sink = nullptr;  ///< Null without a session.
 
-    /// How many rows, deltas, quotas or chunks a frame can carry; 2 at least.
+    /// How many rows, deltas or quotas a frame can carry; 2 at least.
     [[nodiscard]] std::size_t maxEntries() const;
+
+    /// The same of chunk ids.
+    [[nodiscard]] std::size_t maxChunks() const { return roomFor(sizeof(std::uint32_t)); }
 
     Offer connect(std::uint64_t capabilities);
     Offer queryReservations();
@@ -78,6 +81,8 @@ public:
     Offer findLeaseOwners(const std::vector<std::uint32_t> &chunks);
 
 private:
+    [[nodiscard]] std::size_t roomFor(std::size_t entryLength) const;
+
     template <typename Message, typename Fill>
     Offer send(std::size_t entries, Fill fill);
 

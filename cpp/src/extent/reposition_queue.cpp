@@ -81,7 +81,7 @@ const Reposition *RepositionQueue::find(std::uint64_t ticket) const {
 }
 
 int RepositionQueue::poll(Time now) {
-    if (asked_.empty() && line_.empty() && blocked_.empty() && stuck_.empty() && stuckMoves_.empty() && parked_.empty()) {
+    if (waiting() == 0) {
         return 0;
     }
     if (now >= retryAt_) {

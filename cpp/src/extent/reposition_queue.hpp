@@ -33,7 +33,9 @@ public:
     void end(std::uint64_t ticket, bool succeeded);
 
     [[nodiscard]] const Reposition *find(std::uint64_t ticket) const;
-    [[nodiscard]] std::size_t waiting() const { return entries_.size() - running_; }
+    [[nodiscard]] std::size_t waiting() const {
+        return line_.size() + blocked_.size() + parked_.size() + stuck_.size() + stuckMoves_.size() + askedFor_;
+    }
     [[nodiscard]] const Missing &missing() const { return missing_; }
 
     int poll(Time now);

@@ -1,4 +1,4 @@
-/** Tests of the client for storage daemons in C++, whose sources are in the folder {@code cpp}. */
+/** Tests of the clients in C++, whose sources are in the folder {@code cpp}. */
 @NullMarked
 package io.stowage.tools.cpp;
 
