@@ -275,7 +275,8 @@ TEST(ExtentManagerClient, DoesNotBlameTheServerForItsOwnPause) {
 TEST(ExtentManagerClient, EndsTheSessionOnWhatCannotBeRight) {
     using Server = FakeTlsServer;
     const auto withBlockLength = [](std::string frame, char length) { return frame.replace(0, 1, 1, length); };
-    EXPECT_TRUE(survives([](auto) { return std::string("\x7F\xFF\xFF\xFF\xEB\x50"); }, "2147483641 bytes, and the limit is 1048576"));
+    EXPECT_TRUE(survives([](auto) { return std::string("\x7F\xFF\xFF\xFF\xEB\x50"); },
+                         "2147483641 bytes, and the limit is 1048576"));
     EXPECT_TRUE(survives([](auto) { return std::string("HTTP/1.1 400"); }, "no frame"));
     EXPECT_TRUE(survives([](auto) { return std::string("\0\0\0\5\xEB\x50", 6); }, "no frame"));
     EXPECT_TRUE(survives([](auto) { return Server::framed("abc"); }, "cut short"));

@@ -189,7 +189,9 @@ public:
         identity().clusterLow = given.next();
     }
 
-    bool offer(const char *frame, std::size_t length) override { return callBack("offer", Numbers(frame, frame + length)).next() != 0; }
+    bool offer(const char *frame, std::size_t length) override {
+        return callBack("offer", Numbers(frame, frame + length)).next() != 0;
+    }
     [[nodiscard]] std::size_t maxFrameLength() const override { return maxFrameLength_; }
 
     Numbers obey(const std::string &word, Arguments &given) {

@@ -270,7 +270,8 @@ void ExtentProtocol::Core::on(const reply::Topology &news) {
 }
 
 void ExtentProtocol::Core::on(const reply::Loads &news) {
-    if (!modes || modes->migrate != news.modes.migrate || modes->drain != news.modes.drain || modes->elevate != news.modes.elevate) {
+    if (!modes || modes->migrate != news.modes.migrate || modes->drain != news.modes.drain ||
+        modes->elevate != news.modes.elevate) {
         modes = news.modes;
         tell(settings.onModes, news.modes);
     }

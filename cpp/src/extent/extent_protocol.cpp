@@ -62,7 +62,8 @@ void ExtentProtocol::preloadCommands(CommandKind::Value kind, std::uint32_t chun
 Offer ExtentProtocol::reserve(const std::vector<Allocation> &items) {
     require(!items.empty(), "the request asks for nothing; add an item");
     const std::int64_t version = core_->ledger.version();
-    const Offer offer = core_->send(Core::Request::Kind::Allocation, version, [&] { return core_->outbox.reserve(version, items); });
+    const Offer offer =
+        core_->send(Core::Request::Kind::Allocation, version, [&] { return core_->outbox.reserve(version, items); });
     if (offer) {
         std::vector<SpaceClass> &classes = core_->inFlight[offer.request].classes;
         for (const Allocation &item : items) {

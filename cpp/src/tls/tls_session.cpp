@@ -212,7 +212,8 @@ void TlsSession::onOpen(const Frame &verdict) {
 
 /// Only a member of the list is tried: a server cannot send a client elsewhere.
 void TlsSession::preferLeader(const std::string &named) {
-    const auto leader = std::find_if(round_.begin(), round_.end(), [&](std::size_t each) { return nameOf(members_[each]) == named; });
+    const auto leader =
+        std::find_if(round_.begin(), round_.end(), [&](std::size_t each) { return nameOf(members_[each]) == named; });
     if (leader != round_.end()) {
         std::rotate(round_.begin(), leader, leader + 1);
         addresses_.clear();

@@ -1,6 +1,7 @@
 #include "tls_stream.hpp"
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <netinet/tcp.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
@@ -137,8 +138,10 @@ TlsStream::TlsStream(const TlsCredentials &credentials, const std::string &host,
     SSL_set_bio(ssl, bio, bio);
 
     const int on = 1;
-    socket_.descriptor = socket(address.bytes.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    if (socket_.descriptor < 0 || setsockopt(socket_.descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) != 0 ||
+    socket_.descriptor = socket(address.bytes.ss_family, SOCK_STREAM, 0);
+    if (socket_.descriptor < 0 || fcntl(socket_.descriptor, F_SETFL, O_NONBLOCK) != 0 ||
+        fcntl(socket_.descriptor, F_SETFD, FD_CLOEXEC) != 0 ||
+        setsockopt(socket_.descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) != 0 ||
         (::connect(socket_.descriptor, reinterpret_cast<const sockaddr *>(&address.bytes), address.length) != 0 &&
          errno != EINPROGRESS && errno != EINTR)) {
         throw BrokenStream(std::string("cannot connect (") + std::strerror(errno) + ")");
