@@ -27,7 +27,8 @@ record CppBuild(Path folder) {
                 "-DCMAKE_UNITY_BUILD_BATCH_SIZE=0",
                 "-DCMAKE_DISABLE_FIND_PACKAGE_GTest=ON");
         assumeTrue(
-                !said.contains("No OpenSSL"), "there are no headers of OpenSSL: the extent manager in C++ was not tested");
+                !said.contains("No OpenSSL"),
+                "there are no headers of OpenSSL: the extent manager in C++ was not tested");
         assertThat(run("cmake", "--build", "build", "--target", "puppet", "extent_manager_test"))
                 .doesNotContain("warning:");
         return this;

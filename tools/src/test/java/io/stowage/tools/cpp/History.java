@@ -141,7 +141,8 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     }
 
     private void addChunk() {
-        final IpAddresses.Words ip = IpAddresses.parse((chunks % 2 == 0 ? "10.0.0." : "fd00:1:2:3:4:5:6:") + (chunks + 1));
+        final IpAddresses.Words ip =
+                IpAddresses.parse((chunks % 2 == 0 ? "10.0.0." : "fd00:1:2:3:4:5:6:") + (chunks + 1));
         server.require(server.registerNode(operator, ip, "n" + chunks, "z", "r", ""));
         server.require(server.registerChunk(operator, ip, 10_000 + chunks, "", CHUNK_BYTES, 0));
         chunks = server.registeredChunk();
@@ -151,7 +152,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     /** An incarnation may be too old, as after a clock was set back. */
     private void start() {
         final int maxCopies = random.nextBoolean() ? 0 : 3;
-        final long incarnation = random.nextInt(1_000) + 1;
+        final long incarnation = random.nextInt(1_000) + 1L;
         ask("start", EM, incarnation, 3 + random.nextInt(20), 24, 6, maxCopies, MAX_FRAME_LENGTH, 1, 2);
         table.onStart();
     }
@@ -237,7 +238,8 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
 
     private long[] ask(final String word, final long... numbers) {
         final long[] answer = puppet.call(word, numbers);
-        final boolean isRequest = Set.of("reserve", "giveBack", "owners", "chunks").contains(word) && answer[0] > 0;
+        final boolean isRequest =
+                Set.of("reserve", "giveBack", "owners", "chunks").contains(word) && answer[0] > 0;
         transcript.add(word + " = " + (isRequest ? "sent" : Arrays.toString(answer)));
         return answer;
     }

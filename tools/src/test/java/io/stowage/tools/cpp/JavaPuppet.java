@@ -299,7 +299,8 @@ final class JavaPuppet implements Puppet {
                         new ChunkStateChangedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
                 listener.call("chunk", event.chunk(), event.health().value());
             } else if (templateId == ChunksReplyDecoder.TEMPLATE_ID) {
-                final var page = new ChunksReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+                final var page =
+                        new ChunksReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
                 final LongStream.Builder told = LongStream.builder().add(page.next());
                 for (final var row : page.rows()) {
                     told.add(row.chunk()).add(row.health().value()).add(row.port());

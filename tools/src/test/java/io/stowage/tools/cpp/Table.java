@@ -294,7 +294,9 @@ final class Table {
                         .mapToLong(Segment::chunk)
                         .filter(other -> other != chunk)
                         // Now and then there is nothing to read but what is lost.
-                        .map(other -> kind == 0 && extent.id % 7 == 0 && !lost.isEmpty() ? lost.iterator().next() : other)
+                        .map(other -> kind == 0 && extent.id % 7 == 0 && !lost.isEmpty()
+                                ? lost.iterator().next()
+                                : other)
                         .distinct()
                         .toArray());
     }
