@@ -1,6 +1,7 @@
 package io.stowage.tools.agent;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.codecs.Role;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.NodeProbe;
@@ -27,6 +28,12 @@ final class NodeAgent implements AutoCloseable {
     /** A machine is busiest while it starts, and no keepalive waits yet. A disk that hangs holds up the others for so long. */
     private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final int POLLS_PER_KEEPALIVE = 10;
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** A probe waits for a pause at either end, and counts as lost after a second. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Path dataDirectory;
     private final SitePlanner planner;
     private final SiteMeter meter;
@@ -35,6 +42,7 @@ final class NodeAgent implements AutoCloseable {
     private final NodePlan plan;
     private final ServerConnection connection;
     private final ChunkDisks disks;
+    private final DiskMeters diskMeters = new DiskMeters();
     private AgentState state;
     private @Nullable ChunkAgent speaker;
     private boolean isCutOff;
@@ -75,7 +83,7 @@ final class NodeAgent implements AutoCloseable {
                 .<Supplier<SessionContext>>map(channel ->
                         () -> connection.newSession(Role.CHUNK).channel(channel).incarnation(state.incarnation()))
                 .toList();
-        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks);
+        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
     }
 
     /** One step: how much was done. */
@@ -92,6 +100,13 @@ final class NodeAgent implements AutoCloseable {
         }
         tellWhetherServed();
         return work;
+    }
+
+    /** How long to rest after a step with nothing to do. Once all chunks are served, only keepalives and probes are left, and these have time. */
+    long pauseNs() {
+        return isSettled() && !isCutOff
+                ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
+                : SHORTEST_PAUSE_NS;
     }
 
     /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
@@ -205,7 +220,14 @@ final class NodeAgent implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(chunks);
+        diskMeters.close();
         CloseHelper.quietClose(paths);
+    }
+
+    private void tellLink(final ChunkMeasurement measurement) {
+        if (paths != null) {
+            paths.tellLink(measurement);
+        }
     }
 
     private Reading<SiteMeter.Measured> measure(final ChunkSite site) {
