@@ -155,7 +155,7 @@ final class TlsConnection {
         hasSentSincePoll = false;
         if (polled.taken.isEmpty()) {
             if (failure == null && polled.filled.isEmpty()) {
-                read();
+                read(polled);
             }
             final ExpandableRingBuffer empty = polled.taken;
             polled.taken = polled.filled;
@@ -168,7 +168,8 @@ final class TlsConnection {
         return !stream.filled.isEmpty();
     }
 
-    private void read() {
+    /** For all streams. The one that is polled, if any, takes its frames at once, however long they are. */
+    private void read(final @Nullable Stream polled) {
         final int before = in.position();
         IOException ended = null;
         try {
@@ -178,7 +179,7 @@ final class TlsConnection {
         }
         if (in.position() > before) {
             heardCount.incrementAndGet();
-            sortFrames();
+            sortFrames(polled);
         }
         if (ended != null) {
             isOfCertificates |= failure == null && certificateFault(ended) != null;
@@ -186,13 +187,13 @@ final class TlsConnection {
         }
     }
 
-    private void sortFrames() {
+    private void sortFrames(final @Nullable Stream polled) {
         int start = 0;
         Framing.Found found;
         while ((found = framing.read(inView, start, in.position() - start, MAX_FRAME_LENGTH))
                 == Framing.Found.MESSAGE) {
             final Stream stream = streams.get(framing.stream());
-            if (stream != null && (stream.isOverrun || stream.filled.size() > MAX_UNREAD)) {
+            if (stream != null && (stream.isOverrun || (!stream.equals(polled) && stream.filled.size() > MAX_UNREAD))) {
                 stream.isOverrun = true;
             } else if (stream != null) {
                 stream.filled.append(inView, start + framing.prefixLength(), framing.frameLength());
@@ -225,7 +226,7 @@ final class TlsConnection {
             outLength = outView.position() == 0 ? outLength : outView.compact().position();
         } catch (final IOException e) {
             // The server may have said why before it closed.
-            read();
+            read(null);
             fail(explain(e));
         }
     }

@@ -29,6 +29,16 @@ import io.stowage.faults.Authority;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsDoor;
 import io.stowage.server.session.Secrets;
+import io.stowage.codecs.BooleanType;
+import io.stowage.server.session.ConnectFrame;
+import io.stowage.server.session.SessionEventFrame;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -328,6 +338,46 @@ class TlsDoorTest {
                 idle.idle(work);
             }
         }
+    }
+
+    @Test
+    void shouldNotBlameAClientThatPollsForTheLengthOfAReply() throws Exception {
+        // given: a door that sends a long reply and the next in one record, as it may with longer terms
+        final List<Integer> lengths = List.of((2 << 20) + 100, 100);
+        final SSLContext serving = new TlsFiles(null, own.certificate(), own.key()).read();
+        try (ServerSocket door = serving.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            final Future<Socket> served = thread.submit(() -> openAndSend(door.accept(), lengths));
+
+            // when
+            final List<Integer> heard = new ArrayList<>();
+            try (StowageClient client = StowageClient.connect(
+                    session(server, Role.OPERATOR).channel("tls:localhost:" + door.getLocalPort()))) {
+                await(() -> client.poll((frame, offset, length) -> heard.add(length)) >= 0
+                        && (heard.size() == lengths.size() || client.state() != StowageClient.State.OPEN));
+
+                // then
+                assertThat(client.lossText()).isEmpty();
+                assertThat(heard).isEqualTo(lengths);
+            }
+            served.get().close();
+        }
+    }
+
+    /** Grants the session that is asked for, and sends frames of zeros. */
+    private static Socket openAndSend(final Socket socket, final List<Integer> lengths) throws IOException {
+        final DataInputStream in = new DataInputStream(socket.getInputStream());
+        final byte[] asked = in.readNBytes(in.readInt() - Integer.BYTES);
+        final ConnectFrame request = new ConnectFrame();
+        assertThat(request.wrap(new UnsafeBuffer(asked), Short.BYTES, asked.length - Short.BYTES)).isTrue();
+        final SessionEventFrame event = new SessionEventFrame(1, 2, -1, MAX_COMMAND_BYTES);
+        final DirectBuffer opened =
+                event.encode(request.correlationId(), 1, 0, ResultCode.OK, Reason.NONE, BooleanType.FALSE, "");
+        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(RawTlsClient.framed(new UnsafeBuffer(opened, 0, event.length())));
+        lengths.forEach(length -> all.writeBytes(RawTlsClient.framed(new UnsafeBuffer(new byte[length]))));
+        all.writeTo(socket.getOutputStream());
+        return socket;
     }
 
     @Test
