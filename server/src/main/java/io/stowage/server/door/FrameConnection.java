@@ -57,6 +57,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     private boolean isProved;
     private boolean isStalled;
     private boolean isAttended;
+    private boolean isUnflushed;
     private boolean isClosing;
 
     FrameConnection(final FrameSide side, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
@@ -77,6 +78,13 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), in, (ByteBuf) message);
         takeFrames();
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        if (isStalled) {
+            askForAttention();
+        }
     }
 
     @Override
@@ -105,7 +113,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             if (found != Framing.Found.MESSAGE) {
                 close(found == Framing.Found.GARBAGE ? NOT_FRAMED : tooLong(limit));
             } else {
-                isTaken = onFrame(framing.stream(), start + framing.prefixLength(), framing.frameLength());
+                isTaken = mayBeAnswered() && onFrame(framing.stream(), start + framing.prefixLength(), framing.frameLength());
                 start += isTaken ? (int) framing.messageLength() : 0;
             }
         }
@@ -117,6 +125,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
         stall(!isTaken);
         return start > 0 ? 1 : 0;
+    }
+
+    /** A stranger has no queue for replies: a thousand of them would take a gigabyte. It is heard again when it has read. */
+    private boolean mayBeAnswered() {
+        return isProved || channel.isWritable();
     }
 
     private Refusal tooLong(final int limit) {
@@ -139,7 +152,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             // Whoever was not listened to was not silent.
             sessions.values().forEach(session -> session.heardNs = side.nowNs());
         }
-        if (isStalled) {
+        if (isStalled && mayBeAnswered()) {
             askForAttention();
         }
     }
@@ -269,6 +282,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         out = null;
         if (buffer != null) {
             final var _ = channel.write(buffer, channel.voidPromise());
+            isUnflushed = true;
         }
         // One reply of the greatest length always fits.
         isClosing |=
@@ -287,7 +301,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         isAttended = false;
         final int work = (isStalled ? takeFrames() : 0) + (out == null ? 0 : 1);
         write();
-        channel.flush();
+        // Netty's TLS queues an empty write for a flush of nothing, and a stalled connection comes here in every turn.
+        if (isUnflushed) {
+            isUnflushed = false;
+            channel.flush();
+        }
         if (isClosing) {
             final var _ = channel.close();
         }
