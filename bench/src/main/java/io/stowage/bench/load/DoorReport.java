@@ -26,6 +26,7 @@ public record DoorReport(List<Ratio> ratios, List<Figures> figures, Setup setup,
      * One way with so many extents a request, over all rounds.
      *
      * @param roundTrips       of reservations that were timed.
+     * @param p50Ns            median of the rounds: over all round trips the quick rounds would count for more.
      * @param extentsPerSecond reserved, and as many given back, with a window of commands in flight; median of the rounds. Null for the echo.
      */
     public record Figures(

@@ -64,7 +64,7 @@ final class Way {
                 traffic.reserveLength(),
                 replies().reserved().capacity(),
                 all.getTotalCount(),
-                all.getValueAtPercentile(50),
+                (long) Numbers.median(medians(), each -> each),
                 all.getValueAtPercentile(99),
                 pipeline == null ? null : Numbers.median(extentsPerSecond, each -> each));
     }
