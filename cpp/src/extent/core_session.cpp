@@ -146,6 +146,7 @@ int ExtentProtocol::Core::pollHeartbeat() {
         heartbeat = {};
         return 0;
     }
+    quotas.onBeatSent();
     copies.onBeatSent();
     heartbeat = {offer.request, now};
     lastBeat = now;

@@ -91,7 +91,6 @@ void Quotas::resume() {
 }
 
 std::vector<Quota> Quotas::news(std::size_t most) {
-    isUrgent_ = false;
     for (Entry &quota : entries_) {
         quota.told = quota.told == Told::UnderWay ? Told::NotYet : quota.told;
     }

@@ -30,6 +30,7 @@ public:
 
     /// For a beat: what the server has not heard, and what waits for its answer. The rest has its turn next time.
     std::vector<Quota> news(std::size_t most);
+    void onBeatSent() { isUrgent_ = false; }
     void onBeatAnswered();
 
     [[nodiscard]] bool isAnyRunning() const { return running_ > 0; }

@@ -166,8 +166,6 @@ final class CommandQuotas {
 
     /** Tells what the server has not heard, and what waits for its answer; as many as a message takes, the others next time. */
     void encode(final EmHeartbeatEncoder beat, final int most) {
-        isUrgent = false;
-        newsUnderWay = newsCount;
         final EmHeartbeatEncoder.QuotasEncoder quotas = beat.quotasCount(Math.min(most, count));
         int sent = 0;
         int row = next;
@@ -188,6 +186,12 @@ final class CommandQuotas {
         }
         next = row;
         quotas.resetCountToIndex();
+    }
+
+    /** What was encoded last has left. A beat that was pushed back has told nothing. */
+    void onSent() {
+        isUrgent = false;
+        newsUnderWay = newsCount;
     }
 
     /** The last beat was answered: what it told is known. */

@@ -124,6 +124,7 @@ final class Heartbeat {
         if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + beat.encodedLength()) < 0) {
             return 0;
         }
+        quotas.onSent();
         running.beforeBeat();
         awaitedCorrelationId = correlationId;
         deadlineNs = nowNs + settings.requestTimeoutNs();

@@ -3,8 +3,10 @@ package io.stowage.client.space;
 import static io.stowage.client.space.EmHarness.SECOND_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.MigrateStrategy;
@@ -32,6 +34,18 @@ class HeartbeatTest {
         final long correlationId = beat().correlationId();
         em.deliver(em.server.heartbeat(correlationId, 1, MigrateStrategy.LOW, false));
         return correlationId;
+    }
+
+    @Test
+    void shouldTellUrgentNewsAsSoonAsTheChannelTakesIt() {
+        em.protocol.wantSlots(CommandKind.ELEVATE, 0, 1);
+        em.sent.answerWith(OfferCode.BACK_PRESSURED);
+        em.pass(1);
+
+        em.sent.answerWith(1);
+        em.pass(1);
+
+        assertThat(em.sent.isNext(EmHeartbeatDecoder.TEMPLATE_ID)).isTrue();
     }
 
     @Test
