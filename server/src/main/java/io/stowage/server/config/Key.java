@@ -87,6 +87,27 @@ public enum Key {
             text(""),
             "Names by which browsers may ask for the console, such as a proxy's, with commas between. Addresses, localhost and the endpoint's host always may."),
 
+    TLS_ENDPOINT(
+            "tls.endpoint",
+            text(""),
+            "Where clients are served over TLS, in frames and in JSON: HOST or HOST:PORT (TCP; default "
+                    + Protocol.DEFAULT_TLS_PORT + "). 0.0.0.0: on all addresses. Empty: nowhere."),
+    TLS_CERTIFICATE(
+            "tls.certificate",
+            text("tls.crt"),
+            "PEM file with this server's certificate, and those up to its authority; relative to the data directory. Like the next two"
+                    + " it is read again when it changes."),
+    TLS_KEY("tls.key", text("tls.key"), "PEM file with the private key of that certificate, without a passphrase."),
+    TLS_CLIENT_CA(
+            "tls.client-ca",
+            text(""),
+            "PEM file with the authorities whose certificates let clients in, in the role that their OU names. Empty: only secrets do."),
+    TLS_MAX_CONNECTIONS(
+            "tls.max-connections",
+            count(16_384),
+            Range.positive("tls.max-connections"),
+            "Connections over TLS that may be open."),
+
     SESSION_TIMEOUT(
             "session.timeout",
             millis(10_000),
@@ -259,8 +280,21 @@ public enum Key {
             "client.connect",
             text(""),
             "Server that the commands speak to: HOST:PORT, ipc, or the members of a cluster as in"
-                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT. Empty: that of the data directory; where none with"
-                    + " a server is named, localhost."),
+                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT; tls:HOST:PORT,... for TLS. Empty: that of the data directory;"
+                    + " where none with a server is named, localhost."),
+    CLIENT_TLS_CA(
+            "client.tls-ca",
+            text(""),
+            "PEM file with the authorities that may vouch for the server over TLS; relative to the data directory. Empty: 'ca.crt'"
+                    + " there, if it exists, else those that Java trusts."),
+    CLIENT_TLS_CERTIFICATE(
+            "client.tls-certificate",
+            text(""),
+            "PEM file with the certificate that is shown in place of a secret. Empty: none."),
+    CLIENT_TLS_KEY(
+            "client.tls-key",
+            text(""),
+            "PEM file with the private key of that certificate. Empty: it is in the same file."),
 
     AGENT_DATA_IP(
             "agent.data-ip",

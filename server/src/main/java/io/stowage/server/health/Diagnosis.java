@@ -52,12 +52,14 @@ public record Diagnosis(List<Finding> findings) {
         RestoreFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
+        DoorFindings.addCertificate(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
             addChunks(findings, seen);
+            DiskFindings.add(findings, seen);
             IdleFindings.add(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);

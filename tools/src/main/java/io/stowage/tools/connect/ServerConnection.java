@@ -8,12 +8,13 @@ import io.stowage.client.RollCall;
 import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.DriverClock;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.session.Secrets;
@@ -27,7 +28,7 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a server: its media driver over IPC, or a small one of our own over UDP. Shared by all sessions of a process. */
+/** The way to a server: its media driver over IPC, a small one of our own over UDP, or TLS. Shared by all sessions of a process. */
 public final class ServerConnection implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     /** After that long a leader, too, takes a member for silent. */
@@ -40,7 +41,9 @@ public final class ServerConnection implements AutoCloseable {
     private final ClientSecrets secrets;
     private final @Nullable UUID clusterId;
     private final @Nullable OwnDriver driver;
-    private final Aeron aeron;
+    private final @Nullable Aeron aeron;
+    private final @Nullable TlsConnector tls;
+    private final Pace pace;
 
     private ServerConnection(
             final Target target,
@@ -48,34 +51,51 @@ public final class ServerConnection implements AutoCloseable {
             final ClientSecrets secrets,
             final @Nullable UUID clusterId,
             final @Nullable OwnDriver driver,
-            final Aeron aeron) {
+            final @Nullable Aeron aeron,
+            final @Nullable TlsConnector tls,
+            final Pace pace) {
         this.target = target;
         this.timeoutNs = timeoutNs;
         this.secrets = secrets;
         this.clusterId = clusterId;
         this.driver = driver;
         this.aeron = aeron;
+        this.tls = tls;
+        this.pace = pace;
     }
 
     static ServerConnection open(
             final Target target, final long timeoutNs, final ClientSecrets secrets, final @Nullable UUID clusterId) {
         final String foreign = target.aeronDirectory();
-        final OwnDriver own = foreign == null ? launchDriver() : null;
+        final Pace pace = new Pace();
+        final OwnDriver own = foreign == null ? launchDriver(pace) : null;
         final String directory = own == null ? String.valueOf(foreign) : own.aeronDirectoryName();
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(directory)
                     .epochClock(new DriverTime(directory))
                     .clientName("stowage")
+                    .idleStrategy(pace.ofClient())
                     .errorHandler(SILENT)
                     .subscriberErrorHandler(SILENT));
-            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron);
+            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, null, pace);
         } catch (final AeronException e) {
             CloseHelper.close(own);
             throw new NoAnswerException(
                     target.name() + " does not answer in " + directory + "; if it is starting, try again in a moment",
                     e);
         }
+    }
+
+    /** Needs no media driver. All chunks of an agent share one connection. */
+    static ServerConnection overTls(
+            final Target target,
+            final TlsFiles files,
+            final long timeoutNs,
+            final ClientSecrets secrets,
+            final @Nullable UUID clusterId) {
+        return new ServerConnection(
+                target, timeoutNs, secrets, clusterId, null, null, new TlsConnector(files), new Pace());
     }
 
     /** Reaches a server of this process: its media driver and channel; to be closed before the server. */
@@ -117,14 +137,24 @@ public final class ServerConnection implements AutoCloseable {
         return RollCall.ask(newSession(Role.OPERATOR).connectTimeoutNs(ROLL_CALL_NS), hosts);
     }
 
+    /** Nobody waits for its answers from now on, as for those to an agent: its threads rest for long while nothing comes. */
+    public void atLeisure() {
+        pace.slowDown();
+    }
+
     /** Settings of a new session. */
     public SessionContext newSession(final Role role) {
         final SessionContext session = new SessionContext()
-                .aeron(aeron)
                 .channel(target.channel())
                 .role(role)
                 .connectTimeoutNs(timeoutNs)
                 .errorHandler(SILENT);
+        if (aeron != null) {
+            session.aeron(aeron);
+        }
+        if (tls != null) {
+            session.tls(tls);
+        }
         if (clusterId != null) {
             session.clusterId(clusterId);
         }
@@ -152,6 +182,13 @@ public final class ServerConnection implements AutoCloseable {
 
     /** Says which server did not answer, or refused. */
     public ToolException explain(final StowageException failure) {
+        final String said = String.valueOf(failure.getMessage());
+        if (said.startsWith("no session over TLS")) {
+            // It names each door, and what happened there.
+            return failure.result() == ResultCode.NULL_VAL
+                    ? new NoAnswerException(said, failure)
+                    : new ToolException(said.replace("that authority", "that authority by --tls-ca"), failure);
+        }
         final String message = failure.result() == ResultCode.NULL_VAL
                 ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + " ms; check that it runs and can reach this machine, or raise --timeout"
@@ -166,10 +203,11 @@ public final class ServerConnection implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    private static OwnDriver launchDriver() {
+    private static OwnDriver launchDriver(final Pace pace) {
         return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
-                // For a person, or an agent, a millisecond is nothing; a processor is not.
-                .sharedIdleStrategy(IdleStrategyKind.SLEEP.create())
+                // For a person a millisecond is nothing; a processor is not.
+                .sharedIdleStrategy(pace.ofDriver())
+                .asyncExecutorIdleStrategy(pace.ofDriver())
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .errorHandler(SILENT));

@@ -11,6 +11,7 @@ import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.console.Console;
+import io.stowage.tools.door.HttpsDoor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -31,7 +32,8 @@ public final class ServerSettings {
                         config(settings, key -> !key.section().equals("cluster")))
                 .directory(directory)
                 .limits(limitsOfOne(settings, directory))
-                .datagramPort(datagramPort(settings));
+                .datagramPort(datagramPort(settings))
+                .https(HttpsDoor::new);
         context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
@@ -59,6 +61,7 @@ public final class ServerSettings {
                 .directory(directory)
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
+                .https(HttpsDoor::new)
                 .memberId(member == null ? member(settings) : member);
         context.admin(Console.on(
                 AdminEndpoint.of(
