@@ -50,6 +50,7 @@ class PackagesTest {
             Map.entry("SteeringTable", List.of("balance")),
             Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),
+            Map.entry("DiskTable", List.of("chunk")),
             Map.entry("NodeHealthTable", List.of("chunk", "topology")),
             Map.entry("LinkedRowTable", List.of("space", "slots")));
 

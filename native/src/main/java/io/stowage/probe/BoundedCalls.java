@@ -27,6 +27,20 @@ final class BoundedCalls {
             Thread.ofPlatform().daemon().name("probe").factory());
 
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+    private final Executor threads;
+
+    BoundedCalls() {
+        this(THREADS);
+    }
+
+    private BoundedCalls(final Executor threads) {
+        this.threads = threads;
+    }
+
+    /** For questions whose answer depends on who asks: only a new thread is in the network namespace of its caller. */
+    static BoundedCalls onNewThreads() {
+        return new BoundedCalls(Thread.ofPlatform().daemon().name("probe")::start);
+    }
 
     /**
      * Asks in a thread of its own.
@@ -53,7 +67,7 @@ final class BoundedCalls {
         }
         final CompletableFuture<Reading<T>> answer = new CompletableFuture<>();
         try {
-            THREADS.execute(() -> ask(subject, source, answer));
+            threads.execute(() -> ask(subject, source, answer));
         } catch (final OutOfMemoryError e) {
             // What Thread.start throws when the system grants no further thread.
             unanswered.remove(subject);

@@ -26,7 +26,7 @@ public final class NetworkProbe {
 
     private final NetworkKernel kernel;
     private final long answerLimitNs;
-    private final BoundedCalls calls = new BoundedCalls();
+    private final BoundedCalls calls = BoundedCalls.onNewThreads();
 
     /**
      * A probe of this machine.
