@@ -33,7 +33,7 @@ function shownVerdict() {
   return {
     tone: 'error',
     title: 'No answer from the server',
-    lead: html`What you see is ${since(lastMs)} old, and may no longer be true. It last said: “${said}”. See that the server runs and that you reach it;
+    lead: html`What you see is ${since(lastMs)} old, and may no longer be true. It last said: “${said}”. See that the server at ${location.host} runs and that you reach it;
       on its machine, ${command('stowage health')} tells more. This page goes on trying.`,
     items: last?.verdict.items ?? [],
   };
@@ -50,7 +50,7 @@ function page(shown) {
       ${verdict(shown)}
       ${known && isOld ? html`<p class="stale">The figures below are ${since(known.readMs)} old.</p>` : nothing}
       ${known ? html`
-        <div class="figures ${isOld ? 'old' : ''}">${tiles(known.cluster)}${map(known.fleet)}</div>
+        <div class="figures ${isOld ? 'old' : ''}">${tiles(known.cluster, shown.items)}${map(known.fleet)}</div>
         <div class="questions">${whatIf()}${refusals()}</div>
         ${place(known.fleet, known.cluster.time)}` : nothing}
     </main>

@@ -55,8 +55,12 @@ async function copy(event, text) {
   setTimeout(() => button.classList.remove('done'), 1500);
 }
 
-export const command = text =>
-  html`<span class="command"><code>${text}</code><button type="button" title="Copy" aria-label="Copy: ${text}" @click=${event => copy(event, text)}>
+/** Whoever gives up data should not do so by one click in a hurry. */
+const GIVES_UP_DATA = /^stowage em remove\b/;
+
+export const command = text => GIVES_UP_DATA.test(text)
+  ? html`<span class="command grave"><code>${text}</code><span class="caution">gives up data</span></span>`
+  : html`<span class="command"><code>${text}</code><button type="button" title="Copy" aria-label="Copy: ${text}" @click=${event => copy(event, text)}>
     <svg viewBox="0 0 16 16" aria-hidden="true"><path class="sheets" d="M5.5 5.5h8v8h-8zM10.5 3v-.5h-8v8H3"/><path class="tick" d="M3 8.5l3.5 3.5 6.5-7.5"/></svg></button></span>`;
 
 /** Pieces as [class, amount], side by side. It is only a picture: the words beside it say the same. */

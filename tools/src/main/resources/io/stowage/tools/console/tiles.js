@@ -14,11 +14,12 @@ function ofPools(pools, body) {
 }
 
 const room = ({newBytes, fill, room}) => html`
-  <p class="big">${newBytes ? bytes(newBytes) : 'Nothing'}</p>
+  <p class="big">${newBytes ? html`${bytes(newBytes)} <small>with all replicas</small>` : 'Nothing'}</p>
   ${bar([['used', fill.usedBytes]], fill.usableBytes)}${words(room)}`;
 
 const loss = ({holdsData, losable, loss}) => html`
-  <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'Nothing'}</p>${words(loss)}`;
+  <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'Nothing'}
+    ${holdsData && /^(?!1 )\d/.test(losable[0]) ? html`<small>one after the other</small>` : nothing}</p>${words(loss)}`;
 
 function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
   const isRange = /^\d/.test(timeLeft);
@@ -30,11 +31,12 @@ function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
     </div>`;
 }
 
-export const tiles = ({pools, atRisk, moves}) => html`
+export const tiles = ({pools, atRisk, moves}, findings) => html`
   <div class="tiles">
     ${tile('room', 'New data may take', ofPools(pools, room))}
     ${tile('loss', 'Room to rebuild the loss of', html`
       ${ofPools(pools, loss)}
+      ${findings.some(({code}) => code === 'EM_SILENT') ? html`<p class="failed">Nothing of a silent extent manager is rebuilt, whatever the room.</p>` : nothing}
       ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents that may lose no other one: one more failure may lose data.</p>` : nothing}`)}
     ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain or balance has work.</p>`)}
   </div>`;

@@ -305,6 +305,13 @@ class ConsoleTest {
 
         stage.tell("removeChunk", "chunk", 1);
         page.awaitText(".tiles", "1 chunk on n1");
+        stage.set("EM_SESSION_TIMEOUT_MS", 1_000);
+        page.awaitText(".tiles", "Nothing of a silent extent manager is rebuilt");
+        assertThat(page.text(".grave")).contains("stowage em remove 7", "gives up data");
+        assertThat(page.run("return document.querySelectorAll('.grave button').length")
+                        .asInt())
+                .isZero();
+        assertThat(page.violations()).isEmpty();
         stage.close();
 
         page.awaitText("h1", "No answer from the server");
