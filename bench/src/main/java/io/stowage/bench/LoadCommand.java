@@ -31,7 +31,8 @@ final class LoadCommand extends BenchmarkCommand<Report> {
 
     @Option(
             names = "--door",
-            description = "Compare the ways to one server instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents a request.")
+            description =
+                    "Compare the ways to one server instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents a request.")
     private boolean door;
 
     @Option(names = "--seconds", description = "Time of all measurements together (default: 30).")
@@ -40,9 +41,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     @Option(names = "--chunks", description = "Size of the fleet (default: 1000).")
     private @Nullable Integer chunks;
 
-    @Option(
-            names = "--rate",
-            description = "Commands a second of the open loop (default: " + RATE + ").")
+    @Option(names = "--rate", description = "Commands a second of the open loop (default: " + RATE + ").")
     private @Nullable Integer rate;
 
     @Option(
@@ -91,7 +90,8 @@ final class LoadCommand extends BenchmarkCommand<Report> {
         final int secondsDefault = quick ? QUICK_SECONDS : SECONDS;
         final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
         final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
-        final IdleStrategyKind idleDefault = door ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
+        final IdleStrategyKind idleDefault =
+                door ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,
                 chunks == null ? chunksDefault : chunks,

@@ -97,7 +97,15 @@ class LoadSmokeTest {
                     .isEqualTo(!way.equals("TLS echo"));
         }
         assertThat(figures)
-                .containsExactly("Aeron IPC 1", "Aeron UDP 1", "TLS 1", "TLS echo 1", "Aeron IPC 64", "Aeron UDP 64", "TLS 64", "TLS echo 64");
+                .containsExactly(
+                        "Aeron IPC 1",
+                        "Aeron UDP 1",
+                        "TLS 1",
+                        "TLS echo 1",
+                        "Aeron IPC 64",
+                        "Aeron UDP 64",
+                        "TLS 64",
+                        "TLS echo 64");
         assertThat(program.json().get("ratios"))
                 .hasSize(10)
                 .allSatisfy(ratio -> assertThat(ratio.get("median").asDouble())

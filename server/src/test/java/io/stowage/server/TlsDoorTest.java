@@ -15,6 +15,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -28,20 +29,15 @@ import io.stowage.codecs.Tier;
 import io.stowage.faults.Authority;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsDoor;
-import io.stowage.server.session.Secrets;
-import io.stowage.codecs.BooleanType;
 import io.stowage.server.session.ConnectFrame;
+import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SessionEventFrame;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +49,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
@@ -345,7 +344,8 @@ class TlsDoorTest {
         // given: a door that sends a long reply and the next in one record, as it may with longer terms
         final List<Integer> lengths = List.of((2 << 20) + 100, 100);
         final SSLContext serving = new TlsFiles(null, own.certificate(), own.key()).read();
-        try (ServerSocket door = serving.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        try (ServerSocket door =
+                        serving.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ExecutorService thread = Executors.newSingleThreadExecutor()) {
             final Future<Socket> served = thread.submit(() -> openAndSend(door.accept(), lengths));
 
@@ -369,7 +369,8 @@ class TlsDoorTest {
         final DataInputStream in = new DataInputStream(socket.getInputStream());
         final byte[] asked = in.readNBytes(in.readInt() - Integer.BYTES);
         final ConnectFrame request = new ConnectFrame();
-        assertThat(request.wrap(new UnsafeBuffer(asked), Short.BYTES, asked.length - Short.BYTES)).isTrue();
+        assertThat(request.wrap(new UnsafeBuffer(asked), Short.BYTES, asked.length - Short.BYTES))
+                .isTrue();
         final SessionEventFrame event = new SessionEventFrame(1, 2, -1, MAX_COMMAND_BYTES);
         final DirectBuffer opened =
                 event.encode(request.correlationId(), 1, 0, ResultCode.OK, Reason.NONE, BooleanType.FALSE, "");

@@ -59,7 +59,8 @@ public final class DoorBenchmark implements AutoCloseable {
         this.progress = progress;
         shape = new FleetShape(options.chunks());
         certificate = SelfSigned.make(directory);
-        server = keep(LoadedServer.listening(directory.resolve("server"), shape.limits(3), options.idle(), certificate));
+        server =
+                keep(LoadedServer.listening(directory.resolve("server"), shape.limits(3), options.idle(), certificate));
     }
 
     /**

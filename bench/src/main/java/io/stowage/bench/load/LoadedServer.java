@@ -39,7 +39,11 @@ final class LoadedServer implements AutoCloseable {
     private final IdleStrategyKind idle;
 
     private LoadedServer(
-            final Path directory, final Limits limits, final IdleStrategyKind idle, final boolean isInvoked, final Consumer<StandaloneServer.Context> further) {
+            final Path directory,
+            final Limits limits,
+            final IdleStrategyKind idle,
+            final boolean isInvoked,
+            final Consumer<StandaloneServer.Context> further) {
         this.idle = idle;
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
@@ -71,11 +75,16 @@ final class LoadedServer implements AutoCloseable {
     /** The same, which also listens on loopback, for Aeron's UDP and for TLS. */
     static LoadedServer listening(
             final Path directory, final Limits limits, final IdleStrategyKind idle, final TlsFiles certificate) {
-        return new LoadedServer(directory, limits, idle, false, context -> context.endpoint("localhost:0")
-                .config()
-                .set(Key.TLS_ENDPOINT, "localhost:0")
-                .set(Key.TLS_CERTIFICATE, String.valueOf(certificate.certificate()))
-                .set(Key.TLS_KEY, String.valueOf(certificate.key())));
+        return new LoadedServer(
+                directory,
+                limits,
+                idle,
+                false,
+                context -> context.endpoint("localhost:0")
+                        .config()
+                        .set(Key.TLS_ENDPOINT, "localhost:0")
+                        .set(Key.TLS_CERTIFICATE, String.valueOf(certificate.certificate()))
+                        .set(Key.TLS_KEY, String.valueOf(certificate.key())));
     }
 
     String udpChannel() {

@@ -69,7 +69,13 @@ public final class Traffic {
     }
 
     /** Traffic of any extent manager, so many extents a command. */
-    Traffic(final Link link, final Frames frames, final int em, final int extents, final IdleStrategy idle, final Runnable healthCheck) {
+    Traffic(
+            final Link link,
+            final Frames frames,
+            final int em,
+            final int extents,
+            final IdleStrategy idle,
+            final Runnable healthCheck) {
         this.em = em;
         this.extents = extents;
         this.grants = new Grants(Math.max(MAX_EXTENTS, MAX_GRANTS * extents));

@@ -113,7 +113,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             if (found != Framing.Found.MESSAGE) {
                 close(found == Framing.Found.GARBAGE ? NOT_FRAMED : tooLong(limit));
             } else {
-                isTaken = mayBeAnswered() && onFrame(framing.stream(), start + framing.prefixLength(), framing.frameLength());
+                isTaken = mayBeAnswered()
+                        && onFrame(framing.stream(), start + framing.prefixLength(), framing.frameLength());
                 start += isTaken ? (int) framing.messageLength() : 0;
             }
         }
