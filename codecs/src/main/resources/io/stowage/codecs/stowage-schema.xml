@@ -141,6 +141,7 @@
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
       <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
+      <validValue name="CERTIFICATE_ENDS" description="The certificate of the host's door for TLS ends soon, or has. Found: ms until then; negative: since">14</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -402,6 +403,10 @@
     <field name="sessionId" id="1" type="int64" description="Session"/>
     <field name="sequence" id="2" type="int64" description="Counts the datagrams of the session: 1 and on from the client, -1 and on from the server"/>
     <field name="seal" id="3" type="Seal" description="Proof over all other bytes of the datagram"/>
+  </sbe:message>
+
+  <sbe:message name="StreamHeader" id="8" sinceVersion="3" description="Precedes a frame over TLS, where one connection carries several sessions. A frame without it is of stream 0">
+    <field name="stream" id="1" type="uint32" description="Chosen by the client: each stream has one session at a time"/>
   </sbe:message>
 
   <!-- Topology, pools and the life of chunks -->

@@ -52,6 +52,7 @@ public record Diagnosis(List<Finding> findings) {
         RestoreFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
+        DoorFindings.addCertificate(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
         if (seen.status().chunks() == 0) {
@@ -223,7 +224,7 @@ public record Diagnosis(List<Finding> findings) {
                 .naming(
                         "NODE",
                         silent.stream()
-                                .map(chunk -> seen.fleet().nodeName(chunk.node()))
+                                .map(chunk -> Finding.inCommand(seen.fleet().nodeName(chunk.node()), chunk.node()))
                                 .distinct()
                                 .toList()));
     }
