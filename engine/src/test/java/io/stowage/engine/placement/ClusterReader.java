@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
@@ -44,7 +45,7 @@ final class ClusterReader {
                     new Chunk(
                             id,
                             (int) row.pool(),
-                            places.get((int) row.node()),
+                            Objects.requireNonNull(places.get((int) row.node())),
                             row.adminState(),
                             row.health(),
                             row.isolation(),
@@ -112,8 +113,8 @@ final class ClusterReader {
         for (final NodesReplyDecoder.RowsDecoder row : wire.query(
                         new NodesQueryEncoder(), query -> query.after(0).pageSize(0), new NodesReplyDecoder())
                 .rows()) {
-            final int zone = domains.get(List.of(DomainLevel.ZONE, 0, row.zone()));
-            final int rack = domains.get(List.of(DomainLevel.RACK, zone, row.rack()));
+            final int zone = Objects.requireNonNull(domains.get(List.of(DomainLevel.ZONE, 0, row.zone())));
+            final int rack = Objects.requireNonNull(domains.get(List.of(DomainLevel.RACK, zone, row.rack())));
             final int brick = domains.getOrDefault(List.of(DomainLevel.BRICK, rack, row.brick()), 0);
             places.put((int) row.node(), Place.of(zone, rack, brick, (int) row.node()));
         }
