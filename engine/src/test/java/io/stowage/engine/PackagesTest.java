@@ -47,7 +47,7 @@ class PackagesTest {
             Map.entry("RepositionTable", List.of("slots")),
             Map.entry("SlotWaiterTable", List.of("slots")),
             Map.entry("ExtentWidthTable", List.of("space")),
-            Map.entry("SteeringTable", List.of("balance")),
+            Map.entry("SteeringTable", List.of("balance", "chunk")),
             Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),
             Map.entry("DiskTable", List.of("chunk")),

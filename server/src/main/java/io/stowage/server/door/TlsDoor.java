@@ -249,7 +249,8 @@ public final class TlsDoor implements AutoCloseable {
                 workedNs = work > 0 ? nowNs : workedNs;
                 pauseNs = pauseAfter(nowNs - workedNs);
                 idle.idle(pauseNs == 0 ? work : 1);
-            } catch (final RuntimeException | LinkageError e) {
+            } catch (final RuntimeException | Error e) {
+                // Out of memory too: without this thread the port would stay open, and nobody be served.
                 host.errors().onError(e);
                 pauseNs = BUSY_PAUSE_NS;
             }
