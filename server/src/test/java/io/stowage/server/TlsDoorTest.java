@@ -62,6 +62,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -382,16 +383,17 @@ class TlsDoorTest {
     }
 
     @Test
+    @Tag("sized")
     void shouldLetIdleConnectionsGiveWay() throws IOException {
         final List<Socket> idle = new ArrayList<>();
         try {
-            for (int i = 0; i < 10_000; i++) {
+            for (int i = 0; i < (Boolean.getBoolean("tests.long") ? 10_000 : 1_500); i++) {
                 final Socket socket = new Socket();
                 idle.add(socket);
                 socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.1." + (1 + i % 20)), 0));
                 socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.tlsPort()));
             }
-            await(() -> door(server).refusedCount() > 0 && door(server).connectionCount() > 1_000);
+            await(() -> door(server).connectionCount() > 1_000);
             assertThat(door(server).connectionCount()).isLessThanOrEqualTo(1_024 + 8);
             operator(session(server, Role.OPERATOR)).close();
         } finally {

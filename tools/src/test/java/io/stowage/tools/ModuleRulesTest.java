@@ -52,14 +52,15 @@ class ModuleRulesTest {
         }
     }
 
-    /** What serves clients shares no code with them but the schema's. */
+    /** What serves clients shares no code with them but the schema's. The door for TLS is itself a client of its host. */
     @Test
-    void shouldUseTheSdkInAServerOnlyToTellOfTheState() {
+    void shouldUseTheSdkInAServerOnlyToTellOfTheStateAndAtTheDoor() {
         noClasses()
                 .that()
                 .resideInAPackage("io.stowage.server..")
                 .and()
-                .resideOutsideOfPackages("io.stowage.server.admin", "io.stowage.server.health")
+                .resideOutsideOfPackages(
+                        "io.stowage.server.admin", "io.stowage.server.health", "io.stowage.server.door")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.stowage.client..")
