@@ -54,6 +54,10 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private long declaredBytes;
     private boolean keepsAlive;
     private boolean isHead;
+
+    /** Most clients read only when they have sent all of their body, however slow the link: closed before, they see no reason. */
+    private boolean mayStillSend;
+
     private @Nullable Future<?> deadline;
 
     HttpsConnection(final HttpsDoor door, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
@@ -139,6 +143,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuse(final ChannelHandlerContext context, final Refused refused) {
         decoder.dropTheRest();
         body = new ByteArrayOutputStream(0);
+        mayStillSend = true;
         send(context, refused.answer());
     }
 
@@ -162,7 +167,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
             if (!written.isSuccess() || (!keepsAlive && !decoder.isDropping())) {
                 final var _ = context.close();
             } else {
-                closeAfter(decoder.isDropping() ? LINGER : limits.patience(), context);
+                closeAfter(decoder.isDropping() && !mayStillSend ? LINGER : limits.patience(), context);
             }
         });
     }
