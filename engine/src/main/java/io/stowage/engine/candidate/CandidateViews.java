@@ -21,7 +21,11 @@ public final class CandidateViews {
     private final WeightTree weights;
     private final MaxTree rooms;
     private final HeaviestChunks heaviest;
+    private final GuideTable guide;
     private long changes;
+    private int guidedView;
+    private long guidedAt = -1;
+    private int searches;
 
     CandidateViews(
             final TableMemory memory, final TopologyOrder order, final ChunkEligibility eligibility, final int chunks) {
@@ -31,6 +35,7 @@ public final class CandidateViews {
         weights = new WeightTree(memory, CandidateView.COUNT, CandidateBlocks.count(chunks));
         rooms = new MaxTree(memory, CandidateView.ROOMS, chunks);
         heaviest = new HeaviestChunks(memory, order, chunks);
+        guide = new GuideTable(memory, chunks);
     }
 
     /** Empties all views, for the chunks of an order that was just built. */
@@ -218,8 +223,24 @@ public final class CandidateViews {
      * @return position of a chunk in the view.
      */
     public int find(final int view, final long weight) {
+        return view == guidedView && changes == guidedAt ? guide.find(weight) : search(view, weight);
+    }
+
+    /** A guide costs a look at all chunks. So one is made after as many searches without it, and costs little even if it is outdated at once. */
+    private int search(final int view, final long weight) {
+        final int tier = CandidateView.tier(view);
+        if (++searches >= order.count()) {
+            searches = 0;
+            guidedView = view;
+            guidedAt = changes;
+            guide.clear();
+            for (int position = 0; position < order.count(); position++) {
+                guide.add(position, blocks.weightIn(view, tier, position));
+            }
+            guide.close();
+        }
         final int block = weights.find(view, weight);
-        return blocks.find(view, CandidateView.tier(view), block, weights.remainder());
+        return blocks.find(view, tier, block, weights.remainder());
     }
 
     /** {@return by {@link CandidateView#room}, the bytes that a chunk can take which has not room for a whole extent; of any other zero} */

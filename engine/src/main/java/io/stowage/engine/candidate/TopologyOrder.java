@@ -12,11 +12,11 @@ import io.stowage.engine.table.TableMemory;
  * pool, is an interval of positions.
  *
  * <pre>
- *  for each position, 16 bytes                                 and apart, 8 bytes
- *    0 row of the chunk   4 its id   8 brick   12 rack           0 start of its node   4 its end
+ *  for each position, 8 bytes                                  and apart, 8 bytes
+ *    0 row of the chunk   4 its id                               0 start of its node   4 its end
  *
- *  for each brick, rack and zone of a pool, in this order, 16 bytes
- *    0 start              4 end      8 of a rack: its zone
+ *  for each brick, rack and zone of a pool, 8 bytes            for every eighth position and each of these levels, 4 bytes
+ *    0 start              4 end                                  0 offset of its domain
  * </pre>
  *
  * What each decision reads is small, so that it stays near the processor; what only crowded placements ask for stands apart.
@@ -40,14 +40,14 @@ public final class TopologyOrder {
     private static final int LEVELS = ZONE + 1;
     private static final int CHUNK = 0;
     private static final int ID = CHUNK + Integer.BYTES;
-    private static final int BRICK_AT = ID + Integer.BYTES;
-    private static final int RACK_AT = BRICK_AT + Integer.BYTES;
-    private static final int STRIDE = RACK_AT + Integer.BYTES;
-    private static final int NODE_STRIDE = 2 * Integer.BYTES;
+    private static final int STRIDE = ID + Integer.BYTES;
+
     private static final int START = 0;
     private static final int END = START + Integer.BYTES;
-    private static final int ZONE_AT = END + Integer.BYTES;
-    private static final int INTERVAL_STRIDE = ZONE_AT + 2 * Integer.BYTES;
+    private static final int INTERVAL_STRIDE = END + Integer.BYTES;
+
+    /** So few signposts that they stay near the processor: the next segment of an extent waits for the domain of the one before. */
+    private static final int SIGNPOST_SHIFT = 3;
 
     private final ChunkTable chunks;
     private final NodeTable nodes;
@@ -55,6 +55,7 @@ public final class TopologyOrder {
     private final TableBuffer buffer;
     private final TableBuffer nodeBounds;
     private final TableBuffer[] intervals = new TableBuffer[LEVELS];
+    private final TableBuffer[] signposts = new TableBuffer[LEVELS];
     private final TableBuffer positions;
     private final int[] poolStarts;
     private final int[] domainCounts;
@@ -84,9 +85,10 @@ public final class TopologyOrder {
         this.nodes = nodes;
         this.domains = domains;
         buffer = memory.allocate((long) STRIDE * chunks.capacity());
-        nodeBounds = memory.allocate((long) NODE_STRIDE * chunks.capacity());
+        nodeBounds = memory.allocate((long) INTERVAL_STRIDE * chunks.capacity());
         for (int level = BRICK; level < LEVELS; level++) {
             intervals[level] = memory.allocate((long) INTERVAL_STRIDE * chunks.capacity());
+            signposts[level] = memory.allocate(signpost(chunks.capacity()) + (long) Integer.BYTES);
         }
         positions = memory.allocate((long) Integer.BYTES * chunks.capacity());
         poolStarts = new int[pools + 1];
@@ -172,32 +174,30 @@ public final class TopologyOrder {
         for (int start = 0; start < count; ) {
             final int end = endOfInterval(NODE, start);
             for (int position = start; position < end; position++) {
-                nodeBounds.putInt(position * NODE_STRIDE + START, start);
-                nodeBounds.putInt(position * NODE_STRIDE + END, end);
+                nodeBounds.putInt(position * INTERVAL_STRIDE + START, start);
+                nodeBounds.putInt(position * INTERVAL_STRIDE + END, end);
             }
             start = end;
         }
     }
 
-    /** Larger domains first: a rack tells its zone, so that a position need not. */
     private void markIntervals(final int level) {
-        int interval = 0;
-        int zone = 0;
-        for (int start = 0; start < count; interval++) {
+        int at = 0;
+        for (int start = 0; start < count; at += INTERVAL_STRIDE) {
             final int end = endOfInterval(level, start);
-            final int at = interval * INTERVAL_STRIDE;
             intervals[level].putInt(at + START, start);
             intervals[level].putInt(at + END, end);
             domainCounts[chunks.pool(rows[start]) * LEVELS + level]++;
-            if (level == RACK) {
-                zone += start < intervals[ZONE].getInt(zone * INTERVAL_STRIDE + END) ? 0 : 1;
-                intervals[RACK].putInt(at + ZONE_AT, zone);
-            }
-            for (int position = start; level != ZONE && position < end; position++) {
-                buffer.putInt(position * STRIDE + (level == RACK ? RACK_AT : BRICK_AT), interval);
+            for (int post = signpost(start - 1) + Integer.BYTES; post <= signpost(end - 1); post += Integer.BYTES) {
+                signposts[level].putInt(post, at);
             }
             start = end;
         }
+    }
+
+    /** Offset of the last signpost at or before a position. */
+    private static int signpost(final int position) {
+        return (position >> SIGNPOST_SHIFT) * Integer.BYTES;
     }
 
     private int endOfInterval(final int level, final int start) {
@@ -293,7 +293,7 @@ public final class TopologyOrder {
      */
     public int start(final int position, final int level) {
         return level == NODE
-                ? nodeBounds.getInt(position * NODE_STRIDE + START)
+                ? nodeBounds.getInt(position * INTERVAL_STRIDE + START)
                 : intervals[level].getInt(intervalAt(position, level) + START);
     }
 
@@ -305,16 +305,16 @@ public final class TopologyOrder {
      */
     public int end(final int position, final int level) {
         return level == NODE
-                ? nodeBounds.getInt(position * NODE_STRIDE + END)
+                ? nodeBounds.getInt(position * INTERVAL_STRIDE + END)
                 : intervals[level].getInt(intervalAt(position, level) + END);
     }
 
     private int intervalAt(final int position, final int level) {
-        if (level == BRICK) {
-            return buffer.getInt(position * STRIDE + BRICK_AT) * INTERVAL_STRIDE;
+        int at = signposts[level].getInt(signpost(position));
+        while (position >= intervals[level].getInt(at + END)) {
+            at += INTERVAL_STRIDE;
         }
-        final int rack = buffer.getInt(position * STRIDE + RACK_AT) * INTERVAL_STRIDE;
-        return level == RACK ? rack : intervals[RACK].getInt(rack + ZONE_AT) * INTERVAL_STRIDE;
+        return at;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.ChunkFilter;
+import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
@@ -46,6 +47,7 @@ public final class Placement {
 
     private final Region region;
     private final RegionChoice choice;
+    private final PlainExtent plain;
     private final Spread spread;
     private final CriticalNodes critical;
     private final ClusterTable cluster;
@@ -69,7 +71,9 @@ public final class Placement {
         whole = new Region(cluster, index);
         allowed = new AllowedRegion(tables, order, whole);
         region = new Region(cluster, index);
-        choice = new RegionChoice(tables, index, region);
+        final Load load = new Load(tables, index);
+        choice = new RegionChoice(tables, index, region, load);
+        plain = new PlainExtent(cluster, index, load);
         spread = new Spread(tables, order, region);
         critical = new CriticalNodes(tables, index);
     }
@@ -153,6 +157,26 @@ public final class Placement {
             }
         }
         return level;
+    }
+
+    /**
+     * Chooses the chunks of all segments of the extent that was begun.
+     *
+     * @param start index in the target of the first one.
+     * @return false where no chunk is left for one of them.
+     */
+    public boolean chooseExtent(final PlacedSegments target, final int start) {
+        if (!isScarce && choice.isPlain() && request.namesNothing() && plain.choose(request, target, start)) {
+            return true;
+        }
+        for (int segment = start; segment < start + request.segments(); segment++) {
+            final int chunk = next();
+            if (chunk == RowTable.NONE) {
+                return false;
+            }
+            target.set(segment, chunk, lastPosition);
+        }
+        return true;
     }
 
     /**

@@ -5,7 +5,6 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.MaxTree;
 import io.stowage.engine.candidate.RoomIndex;
-import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.table.RowTable;
 
@@ -42,7 +41,6 @@ final class Region {
 
     private final ClusterTable cluster;
     private final CandidateViews views;
-    private final TopologyOrder order;
     /** Start in the high half, end in the low one. */
     private final long[] out = new long[MAX_INTERVALS];
 
@@ -69,20 +67,12 @@ final class Region {
     /** A bit for each try that hit and was not handed out. */
     private int hits;
 
-    /**
-     * Never used: where both candidates stand is read while their loads are compared, and a field that is written keeps these reads from being
-     * optimised away.
-     */
-    @SuppressWarnings("UnusedVariable")
-    private int readAhead;
-
     private final long[] rememberedKeys = new long[REMEMBERED];
     private final long[] remembered = new long[REMEMBERED];
 
     Region(final ClusterTable cluster, final CandidateIndex index) {
         this.cluster = cluster;
         views = index.views();
-        order = index.order();
     }
 
     private static int start(final long interval) {
@@ -140,6 +130,11 @@ final class Region {
         if (holdsOthers) {
             removeWithin(start, end);
         }
+        excludeApart(start, end);
+    }
+
+    /** Takes out an interval that lies within the region, and touches nothing that is out. */
+    void excludeApart(final int start, final int end) {
         insert((long) start << Integer.SIZE | end);
         outSpan += end - start;
         isWeighed = false;
@@ -244,7 +239,6 @@ final class Region {
             if (others != 0) {
                 final int one = tries[Integer.numberOfTrailingZeros(hits)];
                 final int other = tries[Integer.numberOfTrailingZeros(others)];
-                readAhead = order.chunk(one) ^ order.chunk(other);
                 return load.lessLoaded(one, other);
             }
         }

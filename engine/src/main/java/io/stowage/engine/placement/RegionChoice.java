@@ -43,7 +43,7 @@ public final class RegionChoice {
     private int best;
     private double bestLoad;
 
-    RegionChoice(final Tables tables, final CandidateIndex index, final Region region) {
+    RegionChoice(final Tables tables, final CandidateIndex index, final Region region, final Load load) {
         config = tables.config;
         chunks = tables.chunks;
         limits = tables.limits;
@@ -52,7 +52,7 @@ public final class RegionChoice {
         slots = index.slots();
         this.region = region;
         order = index.order();
-        load = new Load(tables, index);
+        this.load = load;
     }
 
     void trace(final PlacementTrace listener) {
@@ -91,6 +91,11 @@ public final class RegionChoice {
     /** Whether nothing but the figures of the candidates counts, as long as one is found. Else the tables must be up to date: {@code space.Grant} sees to it. */
     boolean goesByCandidates() {
         return load.isPlain() && preferred == RowTable.NONE && !isOversize && !isTraced;
+    }
+
+    /** Whether a segment gets the less loaded of two that are drawn, whatever else is true of them. */
+    boolean isPlain() {
+        return choices == 2 && goesByCandidates() && !request.takesSlot();
     }
 
     boolean isTraced() {

@@ -4,7 +4,6 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.table.RowTable;
 
 /**
  * The chunks of the next extent, chosen while nobody waits: those that a request like the last one gets if it is the next command of the
@@ -66,17 +65,7 @@ public final class Speculation {
     private boolean chooseExtent() {
         placement.begin(expected);
         placement.beginExtent();
-        if (!placement.goesByCandidates()) {
-            return false;
-        }
-        for (int segment = 0; segment < expected.segments(); segment++) {
-            final int chunk = placement.next();
-            if (chunk == RowTable.NONE) {
-                return false;
-            }
-            chosen.set(segment, chunk, placement.position());
-        }
-        return true;
+        return placement.goesByCandidates() && placement.chooseExtent(chosen, 0);
     }
 
     /**

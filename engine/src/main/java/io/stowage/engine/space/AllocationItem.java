@@ -248,17 +248,7 @@ public final class AllocationItem extends ReservationItem {
     private boolean choose() {
         beginExtent();
         grant.beforeChoice(placement);
-        final PlacedSegments chosen = grant.segments();
-        final int start = grant.size();
-        final int end = start + segmentsPerExtent;
-        for (int segment = start; segment < end; segment++) {
-            final int chunk = placement.next();
-            if (chunk == RowTable.NONE) {
-                return false;
-            }
-            chosen.set(segment, chunk, placement.position());
-        }
-        return true;
+        return placement.chooseExtent(grant.segments(), grant.size());
     }
 
     private void beginExtent() {

@@ -26,8 +26,11 @@ public final class FreeCommands {
     private final FreeForAllocationDecoder allocation = new FreeForAllocationDecoder();
     private final FreeForRepositionDecoder reposition = new FreeForRepositionDecoder();
 
-    /** Chunks of the command at hand, in its order. */
-    private final int[] given;
+    /** Ids of the chunks of the command at hand, in its order; then their rows, and those of their reservations. */
+    private final int[] given = new int[Protocol.MAX_GROUP_ENTRIES];
+
+    private final int[] givenChunks = new int[Protocol.MAX_GROUP_ENTRIES];
+    private final int[] givenRows = new int[Protocol.MAX_GROUP_ENTRIES];
 
     /** How many segments of each chunk the command at hand has named so far; all zeros between commands. */
     private final int[] namedSoFar;
@@ -46,7 +49,6 @@ public final class FreeCommands {
         this.reservations = reservations;
         this.repeats = repeats;
         this.replies = replies;
-        given = new int[Protocol.MAX_GROUP_ENTRIES];
         namedSoFar = new int[chunks.capacity()];
     }
 
@@ -107,18 +109,18 @@ public final class FreeCommands {
         }
         final int spaceClass = SpaceClass.of(tier, provision, priority);
         final int slot = ems.versionSlot(em, version);
-        if (!isReserved(command, em, slot, spaceClass, bytes, rx)) {
+        findRows(em, slot, spaceClass);
+        if (!isReserved(command, bytes, rx)) {
             return;
         }
         // Decided; the sender need not wait until it stands in every table.
         replies.send(command, ResultCode.OK);
         for (int i = 0; i < givenCount; i++) {
-            final int chunk = chunks.findById(given[i]);
             if (rx) {
-                reservations.giveBackRx(em, slot, chunk, spaceClass, bytes);
-                chunks.commandTakenBack(chunk);
+                reservations.giveBackRx(em, slot, givenRows[i], bytes);
+                chunks.commandTakenBack(givenChunks[i]);
             } else {
-                reservations.giveBack(em, slot, chunk, spaceClass, bytes);
+                reservations.giveBack(em, slot, givenRows[i], bytes);
             }
         }
         if (slot != RowTable.NONE) {
@@ -128,36 +130,39 @@ public final class FreeCommands {
         senders.seen(command, em);
     }
 
+    /** All of a kind before the next, so that they wait for memory together. */
+    private void findRows(final int em, final int slot, final int spaceClass) {
+        for (int i = 0; i < givenCount; i++) {
+            givenChunks[i] = chunks.findById(given[i]);
+        }
+        for (int i = 0; i < givenCount; i++) {
+            givenRows[i] = givenChunks[i] == RowTable.NONE || slot == RowTable.NONE
+                    ? RowTable.NONE
+                    : reservations.find(em, slot, givenChunks[i], spaceClass);
+        }
+    }
+
     /** Whether every segment that is given back was reserved; refuses the command otherwise. */
-    private boolean isReserved(
-            final CommandContext command,
-            final int em,
-            final int slot,
-            final int spaceClass,
-            final long bytes,
-            final boolean rx) {
+    private boolean isReserved(final CommandContext command, final long bytes, final boolean rx) {
         boolean reserved = true;
         int named = 0;
-        while (reserved && named < givenCount) {
-            final int chunk = chunks.findById(given[named++]);
+        for (; reserved && named < givenCount; named++) {
+            final int chunk = givenChunks[named];
             if (chunk == RowTable.NONE) {
-                replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, given[named - 1]);
+                replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, given[named]);
                 reserved = false;
-            } else {
-                final int count = ++namedSoFar[chunk];
-                reserved = slot != RowTable.NONE && reservations.holds(em, slot, chunk, spaceClass, rx, bytes, count);
-                if (!reserved) {
-                    final long known =
-                            slot == RowTable.NONE ? 0 : reservations.reservedBytes(em, slot, chunk, spaceClass, rx);
-                    replies.send(command, ResultCode.CONFLICT, Reason.NOT_RESERVED, known, bytes * count);
-                }
+                break;
+            }
+            final int row = givenRows[named];
+            final int count = ++namedSoFar[chunk];
+            reserved = row != RowTable.NONE && reservations.holds(row, rx, bytes, count);
+            if (!reserved) {
+                final long known = row == RowTable.NONE ? 0 : reservations.reservedBytes(row, rx);
+                replies.send(command, ResultCode.CONFLICT, Reason.NOT_RESERVED, known, bytes * count);
             }
         }
         for (int i = 0; i < named; i++) {
-            final int chunk = chunks.findById(given[i]);
-            if (chunk != RowTable.NONE) {
-                namedSoFar[chunk] = 0;
-            }
+            namedSoFar[givenChunks[i]] = 0;
         }
         return reserved;
     }

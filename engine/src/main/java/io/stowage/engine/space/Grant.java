@@ -164,7 +164,8 @@ public final class Grant {
     void takeBack() {
         write();
         while (granted > 0) {
-            reservations.giveBack(em, slot, segments.chunk(--granted), segments.spaceClass(), segments.bytes());
+            final int row = reservations.find(em, slot, segments.chunk(--granted), segments.spaceClass());
+            reservations.giveBack(em, slot, row, segments.bytes());
         }
         counted = written = 0;
     }

@@ -79,47 +79,35 @@ public final class Reservations {
         return row;
     }
 
+    /** The row of what is reserved on a chunk, or {@link RowTable#NONE}. It stays where it is until its last segment is given back. */
+    int find(final int em, final int slot, final int chunk, final int spaceClass) {
+        return rows.find(em, slot, chunk, spaceClass);
+    }
+
     /** Whether so many segments of that size can be taken out of a row and leave a row that is whole. */
-    boolean holds(
-            final int em,
-            final int slot,
-            final int chunk,
-            final int spaceClass,
-            final boolean rx,
-            final long bytes,
-            final int count) {
-        final int row = rows.find(em, slot, chunk, spaceClass);
-        if (row == RowTable.NONE) {
-            return false;
-        }
-        final long reserved = rx ? rows.rxBytes(row) : rows.bytes(row);
+    boolean holds(final int row, final boolean rx, final long bytes, final int count) {
+        final long reserved = reservedBytes(row, rx);
         final int segments = rx ? rows.rxSegments(row) : rows.segments(row);
         return segments > count ? reserved > bytes * count : reserved == bytes * count && segments == count;
     }
 
-    long reservedBytes(final int em, final int slot, final int chunk, final int spaceClass, final boolean rx) {
-        final int row = rows.find(em, slot, chunk, spaceClass);
-        if (row == RowTable.NONE) {
-            return 0;
-        }
+    long reservedBytes(final int row, final boolean rx) {
         return rx ? rows.rxBytes(row) : rows.bytes(row);
     }
 
-    /** Takes one segment back; nothing was written, so its bytes go nowhere. */
-    void giveBack(final int em, final int slot, final int chunk, final int spaceClass, final long bytes) {
-        final int row = rows.find(em, slot, chunk, spaceClass);
+    /** Takes one segment of a row back; nothing was written, so its bytes go nowhere. */
+    void giveBack(final int em, final int slot, final int row, final long bytes) {
         rows.add(row, -bytes, -1);
         ems.addReserved(em, slot, -bytes, -1);
-        accounting.addToClass(chunk, spaceClass, Term.THICK_PENDING, Term.THIN_PENDING, -bytes);
+        accounting.addToClass(rows.chunk(row), rows.spaceClass(row), Term.THICK_PENDING, Term.THIN_PENDING, -bytes);
         removeIfEmpty(em, slot, row);
     }
 
     /** Gives back the destination of a reposition that never began. */
-    void giveBackRx(final int em, final int slot, final int chunk, final int spaceClass, final long bytes) {
-        final int row = rows.find(em, slot, chunk, spaceClass);
+    void giveBackRx(final int em, final int slot, final int row, final long bytes) {
         rows.addRx(row, -bytes, -1);
         ems.addReservedRx(em, slot, -bytes, -1);
-        accounting.addToClass(chunk, spaceClass, Term.THICK_RX, Term.THIN_RX, -bytes);
+        accounting.addToClass(rows.chunk(row), rows.spaceClass(row), Term.THICK_RX, Term.THIN_RX, -bytes);
         removeIfEmpty(em, slot, row);
     }
 

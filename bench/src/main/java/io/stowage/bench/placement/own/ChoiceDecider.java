@@ -1,6 +1,8 @@
 package io.stowage.bench.placement.own;
 
+import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.former.FormerHeadroom;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
@@ -23,6 +25,7 @@ final class ChoiceDecider implements Decider {
 
     private final Tables tables;
     private final PlacementRequest request = new PlacementRequest();
+    private final PlacedSegments chosen = new PlacedSegments(Limits.MAX_SEGMENTS_PER_EXTENT);
     private final Ask ask;
     private final int[] locations;
     private final Placement placement;
@@ -70,12 +73,11 @@ final class ChoiceDecider implements Decider {
                 false);
         placement.begin(request);
         placement.beginExtent();
+        if (!placement.chooseExtent(chosen, 0)) {
+            return false;
+        }
         for (int segment = 0; segment < ask.segments(); segment++) {
-            final int chunk = placement.next();
-            if (chunk == RowTable.NONE) {
-                return false;
-            }
-            locations[segment] = placement.id(placement.position());
+            locations[segment] = placement.id(chosen.position(segment));
         }
         return true;
     }
