@@ -35,8 +35,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Tests with this tag have a profile of their own. -->
-    <stowage.excluded.tests>long</stowage.excluded.tests>
+    <!-- Tests with these tags have profiles of their own. -->
+    <stowage.excluded.tests>slow,long</stowage.excluded.tests>
     <!-- Tests with the tag "sized" run many more rounds where this is true. -->
     <tests.long>false</tests.long>
     <!-- Reproducible builds: the time stamp in every archive. -->
@@ -566,6 +566,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The slow tests too: what every change has to pass. -->
+      <id>slow</id>
+      <properties>
+        <stowage.excluded.tests>long</stowage.excluded.tests>
+      </properties>
     </profile>
     <profile>
       <!-- The tests that take long, and at their full size those that run a few rounds otherwise; and these alone. -->

@@ -2,10 +2,12 @@ package io.stowage.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Some chunk daemons are served, also by the server that follows a killed one. */
+@Tag("slow")
 class FleetSmokeTest {
     @Test
     void shouldServeDaemonsBeforeAndAfterAKill() {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.bench.micro.MicroResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** The benchmarks run at both sizes and their figures are there; how fast anything is, is not looked at. */
+@Tag("slow")
 class SpaceSmokeTest {
     @Test
     void shouldCompareASmallAndALargeCluster() {

@@ -12,11 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A media driver and its clients outlive a clock that is set. */
 @Timeout(60)
+@Tag("slow")
 class DriverClockTest {
     private static final long LIVENESS_MS = 2_000;
     private static final long KEEP_ALIVE_MS = 100;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(900)
 @Tag("sized")
+@Tag("slow")
 class FlippedByteTest {
     /** {@code -Dtests.faults.every-byte=true}: a longer journal, and all of what was set aside for more. */
     private static final boolean IS_LONG = Boolean.getBoolean("tests.faults.every-byte");

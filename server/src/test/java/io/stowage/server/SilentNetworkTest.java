@@ -6,11 +6,13 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class SilentNetworkTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 

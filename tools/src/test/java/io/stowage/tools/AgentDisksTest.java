@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A node whose disks are gone, come back, and are replaced: each chunk is known by what is written on its disk. */
 @Timeout(300)
+@Tag("slow")
 class AgentDisksTest {
     private static final long LIMIT_SECONDS = 60;
 

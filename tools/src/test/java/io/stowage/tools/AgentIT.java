@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that is refused or cut off for a cause that passes serves once it has passed, and says so. */
 @Timeout(600)
+@Tag("slow")
 class AgentIT {
 
     @TempDir

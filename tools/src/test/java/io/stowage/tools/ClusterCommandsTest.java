@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Looking at a cluster, and taking space of it: what is printed is what the server holds. */
 @Timeout(300)
+@Tag("slow")
 class ClusterCommandsTest {
     private static final long TIB = 1L << 40;
     private static final long SEGMENT = 256L << 20;

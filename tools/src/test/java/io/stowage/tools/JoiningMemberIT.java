@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.faults.FreePorts;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that no other one has taken in yet is not called a follower: whoever counted on it would stop the next one too early. */
 @Timeout(120)
+@Tag("slow")
 class JoiningMemberIT {
 
     @TempDir

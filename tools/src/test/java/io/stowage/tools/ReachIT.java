@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who reaches a server that was started without a thought: by which addresses, and by which files. */
 @Timeout(600)
+@Tag("slow")
 class ReachIT {
     /** Place of the local address, of the other one, and of the inode in a line of /proc/net/udp. */
     private static final int LOCAL = 1;

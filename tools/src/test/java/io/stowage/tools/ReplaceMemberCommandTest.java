@@ -8,12 +8,14 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code cluster replace-member} and {@code backup} refuse before they copy anything: each time they say what to do. */
 @Timeout(120)
+@Tag("slow")
 class ReplaceMemberCommandTest {
     @TempDir
     private Path scratch;

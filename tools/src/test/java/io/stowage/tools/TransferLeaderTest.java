@@ -24,6 +24,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Three members in this process: another one leads when it is asked for, and only where another one can. The console of one that follows tells of it. */
 @Timeout(600)
+@Tag("slow")
 class TransferLeaderTest {
     private static final UUID CLUSTER = new UUID(0x57, 0x0A);
     private static final int MEMBERS = 3;

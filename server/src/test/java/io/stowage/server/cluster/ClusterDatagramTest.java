@@ -13,12 +13,14 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chunks that speak to a cluster in datagrams: to whoever leads. */
 @Timeout(300)
+@Tag("slow")
 class ClusterDatagramTest {
     private static final int MEMBERS = 3;
     private static final int CHUNKS = 30;

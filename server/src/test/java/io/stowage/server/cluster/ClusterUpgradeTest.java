@@ -12,12 +12,14 @@ import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The level of the rules rises once every member agrees to it, and not before. */
 @Timeout(600)
+@Tag("slow")
 class ClusterUpgradeTest {
     private static final int MEMBERS = 3;
 

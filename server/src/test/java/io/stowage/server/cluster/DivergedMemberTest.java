@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three members has another state than the others: it finds out and stops, the others go on. */
 @Timeout(600)
+@Tag("slow")
 class DivergedMemberTest {
     private static final int MEMBERS = 3;
     private static final int DIVERGED = 2;

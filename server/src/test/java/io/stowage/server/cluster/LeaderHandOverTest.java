@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three members in one process, and a client that never stops: the leader lets another one lead, and comes back as its follower. */
 @Timeout(600)
+@Tag("slow")
 class LeaderHandOverTest {
     private static final int MEMBERS = 3;
     private static final int NODES = 30;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members in one process: the leader goes, and as many others as can be missed; the rest goes on, they come back, and all have the same to tell. */
 @Timeout(600)
+@Tag("slow")
 class MissingMembersTest {
     private static final int EM = 4;
     private static final int NODES = 30;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("sized")
+@Tag("slow")
 class JournalKillTest {
     private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 10 : 2;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a file system in a file that is shut down under load, for which the machine must let us mount one. */
 @Tag("sized")
+@Tag("slow")
 class JournalPowerLossTest {
     private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 4 : 2;
     private static final long DISK_BYTES = 512L << 20;

@@ -19,12 +19,14 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs become scenarios, and scenarios the same logs again. */
+@Tag("slow")
 class ScenarioWriterTest {
     private static final String EVERY_COMMAND = """
             {"command":"clusterStart","seed":-3,"cluster":"00000000-0000-0007-0000-000000000009","after":90}

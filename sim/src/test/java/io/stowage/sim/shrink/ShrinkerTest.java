@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Failures become short scenarios that fail where the fault is, and pass where it is not. */
 @Tag("sized")
+@Tag("slow")
 class ShrinkerTest {
     private static final int STEPS = 2_000;
     private static final int SEEDS = 40;

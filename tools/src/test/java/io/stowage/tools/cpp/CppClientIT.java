@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The example daemon of the C++ client, built here and run against a server and a cluster of this build. */
 @Timeout(600)
+@Tag("slow")
 class CppClientIT {
     private static final Path SOURCES = Path.of("..", "cpp");
     private static final int MEMBERS = 3;

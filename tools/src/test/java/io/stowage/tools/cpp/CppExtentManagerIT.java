@@ -43,6 +43,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The extent manager in C++: beside that of the Java SDK, and as the example's volume service at a server and a cluster of this build. */
 @Timeout(900)
+@Tag("slow")
 class CppExtentManagerIT {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = 10;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server under load goes on as three members, as five, as three, and as one server again: what was acknowledged is there each time. */
+@Tag("slow")
 class AdoptIT {
     private static final int ANSWERS = 400;
     private static final int EMS = 4;

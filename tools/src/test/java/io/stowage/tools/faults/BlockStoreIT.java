@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example's block store on one server keeps every byte, whatever is killed, emptied or taken away. */
 @Tag("sized")
+@Tag("slow")
 class BlockStoreIT {
     @TempDir
     private Path scratch;

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server whose clock is set while it runs serves on. */
 @Timeout(600)
+@Tag("slow")
 class ClockStepIT {
     private static final int STEPS = Integer.getInteger("tests.faults.clock-steps", 4);
 

@@ -3,12 +3,14 @@ package io.stowage.tools.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader counts a member for seconds after it has ended; whoever believed it would stop the next one too early. */
 @Timeout(120)
+@Tag("slow")
 class EndedMemberIT {
     @TempDir
     private Path folder = Path.of("");

@@ -17,12 +17,14 @@ import io.stowage.tools.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chunks that are full stay full when their server is killed: not a byte of them is promised twice. */
 @Timeout(300)
+@Tag("slow")
 class FullChunkIT {
     private static final long CAPACITY_BYTES = 4 << 20;
     private static final long SEGMENT_BYTES = 64 << 10;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real server on a small file system in memory, which fills up. */
 @Timeout(300)
+@Tag("slow")
 class FullDiskIT {
     private static final int DISK_BYTES = 24 << 20;
     private static final int MIN_FREE_BYTES = 2 << 20;

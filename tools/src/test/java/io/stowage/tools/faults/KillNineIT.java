@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that is killed under load, again and again, forgets nothing that it has acknowledged and invents nothing. */
 @Tag("sized")
+@Tag("slow")
 class KillNineIT {
     private static final int KILLS =
             Integer.getInteger("tests.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 5);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose leaders are killed or stopped under load forgets nothing that it has acknowledged, and invents nothing. */
 @Tag("sized")
+@Tag("slow")
 class LeaderKillIT {
     private static final int KILLS =
             Integer.getInteger("tests.faults.leader-kills", Boolean.getBoolean("tests.long") ? 3 : 2);

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A server at {@code sync = batch} that loses its power under load, again and again, forgets nothing that it has acknowledged. */
 @Tag("sized")
+@Tag("slow")
 class PowerLossIT {
     private static final int LOSSES = Integer.getInteger("tests.faults.power-losses", 4);
 

@@ -9,12 +9,14 @@ import io.stowage.tools.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A second server on the directory of one that runs, or that is stopped (SIGSTOP). */
 @Timeout(300)
+@Tag("slow")
 class SecondServerIT {
     @TempDir
     private Path scratch;

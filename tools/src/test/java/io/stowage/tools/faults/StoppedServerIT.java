@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real server, stopped by SIGSTOP under load as a machine that is suspended, and woken by SIGCONT. */
 @Timeout(600)
+@Tag("slow")
 class StoppedServerIT {
     private static final int EMS = 2;
     private static final int ANSWERS = 500;

@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
+@Tag("slow")
 class ContainerImageIT {
     private static final JsonMapper JSON = new JsonMapper();
 

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package, unpacked as anybody can, without root and without Debian. */
 @Timeout(600)
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
+@Tag("slow")
 class DebianPackageIT {
     private static final String VERSION = Version.text().replace("-SNAPSHOT", "~snapshot");
     private static final Pattern COMMAND_OF_UNIT = Pattern.compile("(?m)^ExecStart=stowage (.*)$");

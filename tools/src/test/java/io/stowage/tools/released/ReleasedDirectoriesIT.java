@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** Whoever has a data directory that a released version wrote opens it with this one, and finds everything. */
 @Timeout(600)
 @Tag("sized")
+@Tag("slow")
 class ReleasedDirectoriesIT {
     /** A chunk keeps alive; a copy that ran under the old version ends; an extent manager takes more, and reports. */
     private static final String MORE = """

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The configuration file and the agent's file that a released version wrote are those of this one. */
 @Timeout(600)
+@Tag("slow")
 class ReleasedFilesIT {
     /** The script that records puts it in place of the folder in which it worked. */
     private static final String RECORDED_IN = "/var/lib/stowage";
