@@ -17,12 +17,15 @@ class TargetsTest {
 
     @Test
     void shouldMeetTheTargetsAgainstSlowerAndLessEvenPeers() {
-        final PlacementReport report = report(400, 1.002, 0, SOUND);
+        final PlacementReport report = report(160, 1.002, 0, SOUND);
 
         assertThat(report.targets())
                 .extracting(target -> target.figure() + ": " + target.outcome())
                 .containsExactly(
                         "3 replicas at 10,000 chunks: met",
+                        "the same, 90 % full: met",
+                        "one extent a request: met",
+                        "one extent a request, 90 % full: not measured",
                         "10,000 chunks / 100 chunks: met",
                         "100,000 chunks / 100 chunks: not measured",
                         "90 % full / none full, the worst size: met",
@@ -51,6 +54,8 @@ class TargetsTest {
                 .extracting(Target::figure)
                 .containsExactly(
                         "3 replicas at 10,000 chunks",
+                        "the same, 90 % full",
+                        "one extent a request",
                         "10,000 chunks / 100 chunks",
                         "fastest peer at 10,000 chunks / ours",
                         "fastest peer that considers capacity / ours",
@@ -61,29 +66,29 @@ class TargetsTest {
 
     @Test
     void shouldFailTheRunWhereARuleIsBroken() {
-        assertThat(report(400, 1.002, 1, SOUND).isBroken()).isTrue();
-        assertThat(report(400, 1.002, 0, new Feasibility(10, 5_000, 300, 1, 0)).isBroken())
+        assertThat(report(160, 1.002, 1, SOUND).isBroken()).isTrue();
+        assertThat(report(160, 1.002, 0, new Feasibility(10, 5_000, 300, 1, 0)).isBroken())
                 .isTrue();
-        assertThat(report(400, 1.002, 0, new Feasibility(10, 5_000, 300, 0, 1)).isBroken())
+        assertThat(report(160, 1.002, 0, new Feasibility(10, 5_000, 300, 0, 1)).isBroken())
                 .isTrue();
     }
 
     @Test
     void shouldFailTheRunWhereOursStrandsRoomOrKeepsTooMuch() {
-        assertThat(report(400, 1.002, 0, SOUND, sites(0.98, 0.9)).isBroken()).isTrue();
-        assertThat(report(400, 1.002, 0, SOUND, sites(1, 0.7)).isBroken()).isTrue();
+        assertThat(report(160, 1.002, 0, SOUND, sites(0.98, 0.9)).isBroken()).isTrue();
+        assertThat(report(160, 1.002, 0, SOUND, sites(1, 0.7)).isBroken()).isTrue();
     }
 
     @Test
     void shouldTellPeopleWhatUnequalSitesHold() {
-        assertThat(report(400, 1.002, 0, SOUND).text())
+        assertThat(report(160, 1.002, 0, SOUND).text())
                 .containsPattern("stowage +10 +1\\.000 +1\\.000 +0 +enough +0\\.900 +75\\.0 % +96\\.0 % ")
                 .containsPattern("rule: any +10 +0\\.950 +0\\.800 +30\\.0 % +a little +0\\.900 +25\\.0 % +90\\.0 % ");
     }
 
     @Test
     void shouldTellPeopleHowManyTimesFasterOursIs() {
-        final String text = report(400, 1.002, 0, SOUND).text();
+        final String text = report(160, 1.002, 0, SOUND).text();
 
         assertThat(text).containsPattern("peer-blind +10,000 +0 .* 25\\.0 ");
         assertThat(text).containsPattern("fastest peer that considers capacity / ours +>= +50 +75 +met");
@@ -106,9 +111,10 @@ class TargetsTest {
                 timing(Ask.BATCHED, true, 100, 0, 300, 0),
                 timing(Ask.BATCHED, true, 10_000, 0, ns, 0),
                 timing(Ask.BATCHED, true, 10_000, 90, ns * 1.5, 0),
+                timing(Ask.SINGLE, true, 10_000, 0, ns * 1.8, 0),
                 timing(Ask.CODED, true, 10_000, 0, 1_500, 0),
-                timing("peer-blind", false, 10_000, 0, 10_000, 5_000),
-                timing("peer-aware", true, 10_000, 0, 30_000, 20_000));
+                timing("peer-blind", false, 10_000, 0, 4_000, 5_000),
+                timing("peer-aware", true, 10_000, 0, 12_000, 20_000));
         final List<Filling> fillings =
                 List.of(filling(Ask.BATCHED, maxOverMean, rackViolations), filling("peer-blind", 1.2, 77));
         return new PlacementReport(

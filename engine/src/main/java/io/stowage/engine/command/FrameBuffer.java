@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Memory of one frame: of a command whose {@link CommandShape shape} is checked before anything else of it is read, or of a reply, for which
  * there is always room. So a server may do without the check of each access that Agrona's buffers make, a fifth of what a small command
- * costs; tests never do, as with {@link TableBuffer}. What is copied in or out as bytes is checked all the same.
+ * costs; tests never do, as with {@link TableBuffer}. What is copied in or out as bytes is checked all the same, as is a write off the heap, where no reply is.
  *
  * <p>Each access says whether it is on the heap or off it: around one that may be either, the compiler reads every field anew.
  */

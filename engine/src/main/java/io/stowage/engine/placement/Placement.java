@@ -160,7 +160,7 @@ public final class Placement {
     }
 
     /**
-     * Chooses the chunks of all segments of the extent that was begun.
+     * Chooses the chunks of all segments of the extent that was begun: by the short way of {@link PlainExtent} where that goes, else by {@link #next}.
      *
      * @param start index in the target of the first one.
      * @return false where no chunk is left for one of them.
@@ -435,7 +435,7 @@ public final class Placement {
         return choice;
     }
 
-    /** {@return position in the order of the chunk that was chosen last, until the topology changes} */
+    /** {@return position in the order of the chunk that {@link #next} chose last, until the topology changes} */
     public int position() {
         return lastPosition;
     }
