@@ -40,7 +40,7 @@ final class ThreeMembers implements FleetServer {
         for (int member = 0; member < MEMBERS; member++) {
             living.add(new ServerProcess(
                     root.resolve("member-" + member),
-                    MemberProgram.class,
+                    FleetMemberProgram.class,
                     List.of(members, Integer.toString(member), secrets.toString())));
         }
         leader = awaitLeader();
@@ -50,7 +50,7 @@ final class ThreeMembers implements FleetServer {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;
         while (System.nanoTime() - deadlineNs < 0) {
             for (final ServerProcess member : living) {
-                if (member.logPosition() != MemberProgram.NOT_LEADING) {
+                if (member.logPosition() != FleetMemberProgram.NOT_LEADING) {
                     return member;
                 }
             }

@@ -1,8 +1,8 @@
 package io.stowage.bench.rebalance;
 
+import io.stowage.bench.rebalance.BalanceScenario.Pace;
+import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.RebalanceReport.Balance;
-import io.stowage.bench.rebalance.Scenario.Pace;
-import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.bench.rebalance.Shape.Change;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class BalanceRuns {
         final int nodes = isQuick ? 3 : 10;
         final int many = isQuick ? 3 : 50;
         final Shape rack = mixed(racks, nodes, Change.RACK_JOINS, nodes);
-        final List<Scenario> plain = List.of(
+        final List<BalanceScenario> plain = List.of(
                 scenario("a chunk joins each rack", mixed(racks, nodes, Change.NODES_JOIN, racks)),
                 scenario("a rack joins", rack),
                 scenario("a rack joins four large ones", mixed(4, many, Change.RACK_JOINS, Math.ceilDiv(many, 2))),
@@ -37,7 +37,7 @@ final class BalanceRuns {
                         "equal chunks, skewed by 20 %",
                         new Shape(racks, nodes, 1, 2 * UNIT_EXTENTS, 1, Change.SKEW, 0, false)),
                 scenario("three chunks are drained", mixed(racks, nodes, Change.CHUNKS_LEAVE, 3)));
-        final List<Scenario> all = new ArrayList<>(plain);
+        final List<BalanceScenario> all = new ArrayList<>(plain);
         plain.forEach(
                 each -> all.add(scenario(each.name() + "; late, flapping", each.shape(), Trait.LATE, Trait.FLAPPING)));
         all.add(scenario("a rack joins; thin, of unequal fill", rack, Trait.THIN));
@@ -47,7 +47,7 @@ final class BalanceRuns {
         all.add(scenario(
                 "a rack joins; EC 4+2", new Shape(racks, nodes, 1, UNIT_EXTENTS, 3, Change.RACK_JOINS, nodes, true)));
         final List<Balance> results = new ArrayList<>();
-        for (final Scenario each : all) {
+        for (final BalanceScenario each : all) {
             progress.println(each.name());
             results.add(run(each, isQuick ? each.equals(plain.getFirst()) : plain.contains(each)));
         }
@@ -58,12 +58,12 @@ final class BalanceRuns {
         return new Shape(racks, nodes, 1, UNIT_EXTENTS, 3, change, count, false);
     }
 
-    private Scenario scenario(final String name, final Shape shape, final Trait... traits) {
-        return new Scenario(name, shape, isQuick ? 16 : 1_024, Pace.QUICK, Set.of(traits));
+    private BalanceScenario scenario(final String name, final Shape shape, final Trait... traits) {
+        return new BalanceScenario(name, shape, isQuick ? 16 : 1_024, Pace.QUICK, Set.of(traits));
     }
 
-    private Balance run(final Scenario scenario, final boolean hasRivals) {
-        final Map<String, Outcome> naive = new LinkedHashMap<>();
+    private Balance run(final BalanceScenario scenario, final boolean hasRivals) {
+        final Map<String, BalanceOutcome> naive = new LinkedHashMap<>();
         for (final NaiveRun.Rule rule : hasRivals ? NaiveRun.Rule.values() : new NaiveRun.Rule[0]) {
             naive.put(rule.title, NaiveRun.of(scenario, rule, seed));
         }
@@ -72,8 +72,8 @@ final class BalanceRuns {
             int periods = 0;
             do {
                 cluster.clock.pass(ModelCluster.PERIOD_MS);
-            } while (++periods < Outcome.MOST_PERIODS && !cluster.isAtRest());
-            final Outcome ours = Outcome.of(
+            } while (++periods < BalanceOutcome.MOST_PERIODS && !cluster.isAtRest());
+            final BalanceOutcome ours = BalanceOutcome.of(
                     cluster.truth,
                     cluster.lowerBoundBytes,
                     Math.ceilDiv(cluster.lastCopyAtMs() - startMs, ModelCluster.PERIOD_MS));

@@ -23,7 +23,7 @@ final class Extent {
     /** A replica or shard. */
     static final class Segment {
         final Extent extent;
-        Chunk chunk;
+        BalancedChunk chunk;
         boolean hasMoved;
 
         /** The newest plan in which it was picked: none is tried twice in one. */
@@ -32,7 +32,7 @@ final class Extent {
         /** The space version under which it came to its chunk: only a later report tells of it. */
         long version;
 
-        Segment(final Extent extent, final Chunk chunk) {
+        Segment(final Extent extent, final BalancedChunk chunk) {
             this.extent = extent;
             this.chunk = chunk;
         }

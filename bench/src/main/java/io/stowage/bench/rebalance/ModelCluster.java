@@ -2,8 +2,8 @@ package io.stowage.bench.rebalance;
 
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Sessions;
-import io.stowage.bench.rebalance.Scenario.Pace;
-import io.stowage.bench.rebalance.Scenario.Trait;
+import io.stowage.bench.rebalance.BalanceScenario.Pace;
+import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.DrainQueryEncoder;
@@ -34,7 +34,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     private static final int DEAD_ONE_IN = 10;
     private static final int WRITTEN_ONE_IN = 1_000;
 
-    final Scenario scenario;
+    final BalanceScenario scenario;
     final Truth truth;
     final LocalEngine local;
     final Clock clock;
@@ -50,7 +50,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     private int copying;
 
     /** Builds the cluster, and runs it up to the moment at which moves begin. */
-    ModelCluster(final Scenario scenario, final long seed) {
+    ModelCluster(final BalanceScenario scenario, final long seed) {
         this.scenario = scenario;
         truth = new Truth(scenario, seed);
         random = new SplittableRandom(seed).split();
@@ -86,7 +86,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         }
     }
 
-    private void start(final Chunk chunk) {
+    private void start(final BalancedChunk chunk) {
         final String address = "10.0." + (chunk.node >> 8) + '.' + (chunk.node & 0xFF);
         final int onNode = chunk.index % scenario.shape().chunks();
         if (onNode == 0) {
@@ -102,13 +102,13 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         }
     }
 
-    private void flap(final Chunk chunk) {
+    private void flap(final BalancedChunk chunk) {
         final long silentMs = random.nextLong(20_000, 40_000);
         chunk.silentUntilMs = clock.nowMs() + silentMs;
         clock.after(silentMs + random.nextLong(20_000, 60_000), () -> flap(chunk));
     }
 
-    private void keepAlive(final Chunk chunk) {
+    private void keepAlive(final BalancedChunk chunk) {
         if (clock.nowMs() >= chunk.silentUntilMs) {
             final KeepAliveWriter alive = local.keepAlive(Sessions.chunk(chunk.id()), chunk.fence);
             alive.tier(Tier.CAPACITY, chunk.capacityBytes)
@@ -118,17 +118,21 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         }
     }
 
-    private void drain(final Chunk chunk) {
+    private void drain(final BalancedChunk chunk) {
         local.require(local.removeChunk(fleet.as(0), chunk.id()));
         managers.forEach(each -> each.evacuate(chunk));
     }
 
-    Chunk chunk(final long id) {
+    BalancedChunk chunk(final long id) {
         return truth.chunks.get((int) id - 1);
     }
 
     /** Runs a copy. One that meets a silent chunk waits for it. */
-    void copy(final Extent.Segment segment, final Chunk source, final Chunk destination, final Runnable whenDone) {
+    void copy(
+            final Extent.Segment segment,
+            final BalancedChunk source,
+            final BalancedChunk destination,
+            final Runnable whenDone) {
         final Pace pace = scenario.pace();
         final double ms = (double) pace.extentMs()
                 * (double) segment.extent.storedBytes

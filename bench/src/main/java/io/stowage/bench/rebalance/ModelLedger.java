@@ -1,7 +1,7 @@
 package io.stowage.bench.rebalance;
 
+import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.Extent.Segment;
-import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.codecs.ReportSpaceEndEncoder;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.local.LocalEngine;
@@ -44,7 +44,7 @@ final class ModelLedger {
         return version;
     }
 
-    void began(final Chunk destination) {
+    void began(final BalancedChunk destination) {
         receiving[destination.index]++;
         hasNews = true;
     }
@@ -54,8 +54,8 @@ final class ModelLedger {
     }
 
     /** A copy has ended that was granted under a space version. */
-    void ended(final Segment segment, final Chunk destination, final long grantedUnder) {
-        final Chunk source = segment.chunk;
+    void ended(final Segment segment, final BalancedChunk destination, final long grantedUnder) {
+        final BalancedChunk source = segment.chunk;
         final long current = version;
         final boolean isSourceReported = segment.version < current;
         final boolean isDestinationReported = grantedUnder < current;

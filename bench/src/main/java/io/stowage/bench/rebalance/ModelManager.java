@@ -56,7 +56,7 @@ final class ModelManager {
         ledger.start();
     }
 
-    void evacuate(final Chunk chunk) {
+    void evacuate(final BalancedChunk chunk) {
         evacuating.addAll(cluster.truth.held(index, chunk));
     }
 
@@ -78,7 +78,7 @@ final class ModelManager {
         work();
     }
 
-    private void pick(final Chunk chunk) {
+    private void pick(final BalancedChunk chunk) {
         final List<Segment> held = cluster.truth.held(index, chunk);
         final int first = held.isEmpty() ? 0 : cluster.random.nextInt(held.size());
         for (int i = 0; i < held.size(); i++) {
@@ -110,7 +110,7 @@ final class ModelManager {
 
     /** Asks for a destination; false: the segment has to wait. */
     private boolean isSettled(final Segment segment) {
-        final Chunk from = segment.chunk;
+        final BalancedChunk from = segment.chunk;
         final ReserveForRepositionWriter request = local.reposition(sender, ledger.version(), RepositionKind.MIGRATE);
         request.takeSlots();
         request.item(cluster.spaceClass, from.id())
@@ -139,7 +139,8 @@ final class ModelManager {
         return true;
     }
 
-    private void copy(final Segment segment, final Chunk source, final Chunk destination, final long number) {
+    private void copy(
+            final Segment segment, final BalancedChunk source, final BalancedChunk destination, final long number) {
         final long version = ledger.version();
         segment.extent.isCopying = true;
         copies++;
@@ -159,7 +160,7 @@ final class ModelManager {
     /** Writes a new extent of replicas where the engine places it. */
     void write() {
         local.require(local.submit(Grants.ask(local.allocation(sender, ledger.version()), 1, 0)));
-        final List<Chunk> places = new ArrayList<>();
+        final List<BalancedChunk> places = new ArrayList<>();
         local.allocated().items().next().chunks().forEach(each -> places.add(cluster.chunk(each.chunk())));
         final Extent extent = new Extent(index, shape.segmentBytes());
         cluster.truth.add(extent, places);

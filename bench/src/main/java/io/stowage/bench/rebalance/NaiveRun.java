@@ -36,25 +36,26 @@ final class NaiveRun {
     private final SplittableRandom random;
     private final double[] targets;
 
-    private NaiveRun(final Scenario scenario, final long seed) {
+    private NaiveRun(final BalanceScenario scenario, final long seed) {
         truth = new Truth(scenario, seed);
         managers = scenario.extentManagers();
         random = new SplittableRandom(seed);
         targets = truth.targets();
     }
 
-    static Outcome of(final Scenario scenario, final Rule rule, final long seed) {
+    static BalanceOutcome of(final BalanceScenario scenario, final Rule rule, final long seed) {
         final int managers = rule == Rule.EACH_ALONE ? LONE_MANAGERS : scenario.extentManagers();
         return new NaiveRun(
-                        new Scenario(scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()),
+                        new BalanceScenario(
+                                scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()),
                         seed)
                 .run(rule);
     }
 
-    private Outcome run(final Rule rule) {
+    private BalanceOutcome run(final Rule rule) {
         final double lowerBoundBytes = truth.lowerBoundBytes();
         int lastWithMoves = 0;
-        for (int period = 1; period <= Outcome.MOST_PERIODS && !isEven(); period++) {
+        for (int period = 1; period <= BalanceOutcome.MOST_PERIODS && !isEven(); period++) {
             final long before = truth.movedBytes;
             switch (rule) {
                 case EVEN_SPLIT, ROUNDED_DOWN -> split(rule);
@@ -63,7 +64,7 @@ final class NaiveRun {
             }
             lastWithMoves = truth.movedBytes > before ? period : lastWithMoves;
         }
-        return Outcome.of(truth, lowerBoundBytes, lastWithMoves);
+        return BalanceOutcome.of(truth, lowerBoundBytes, lastWithMoves);
     }
 
     private boolean isEven() {
@@ -75,7 +76,7 @@ final class NaiveRun {
     /** One planner with the right targets, which shares out what should leave a chunk in another way. */
     private void split(final Rule rule) {
         final long[] loads = loads();
-        for (final Chunk chunk : truth.chunks) {
+        for (final BalancedChunk chunk : truth.chunks) {
             final long out = (long) (((double) chunk.storedBytes - targets[chunk.index]) / Shape.EXTENT_BYTES);
             final int held = chunk.segments;
             final int first = random.nextInt(managers);
@@ -100,7 +101,7 @@ final class NaiveRun {
         while (hasMoved
                 && truth.chunks.stream()
                         .anyMatch(each -> each.leaves ? each.segments > 0 : Math.abs(each.fill() - mean) > THRESHOLD)) {
-            final Chunk fullest = Collections.max(
+            final BalancedChunk fullest = Collections.max(
                     truth.chunks, Comparator.comparingDouble(each -> each.leaves ? 2.0 * each.segments : each.fill()));
             final int first = random.nextInt(managers);
             hasMoved = false;
@@ -113,13 +114,13 @@ final class NaiveRun {
     /** Each knows the loads as the period began, and its own moves. */
     private void eachAlone() {
         final long[] known = loads();
-        final List<Chunk> fullestFirst = truth.chunks.stream()
+        final List<BalancedChunk> fullestFirst = truth.chunks.stream()
                 .sorted(Comparator.comparingDouble(each -> each.leaves ? -2 : -each.fill()))
                 .toList();
         for (int owner = 0; owner < managers; owner++) {
             final long[] loads = known.clone();
             int left = known.length / CHUNKS_PER_LONE_MOVE;
-            for (final Chunk chunk : fullestFirst) {
+            for (final BalancedChunk chunk : fullestFirst) {
                 while (left > 0
                         && (double) loads[chunk.index] > targets[chunk.index] * (1 + EVEN_WITHIN)
                         && moveOne(owner, chunk, loads)) {
@@ -134,12 +135,12 @@ final class NaiveRun {
     }
 
     /** Moves a segment to the emptiest chunk below its target, by the loads that the mover believes. */
-    private boolean moveOne(final int owner, final Chunk source, final long[] loads) {
+    private boolean moveOne(final int owner, final BalancedChunk source, final long[] loads) {
         final List<Segment> held = truth.held(owner, source);
         final int first = held.isEmpty() ? 0 : random.nextInt(held.size());
         for (int i = 0; i < held.size(); i++) {
             final Segment segment = held.get((first + i) % held.size());
-            final Chunk destination = emptiestFor(segment, loads);
+            final BalancedChunk destination = emptiestFor(segment, loads);
             if (destination != null) {
                 loads[source.index] -= segment.extent.storedBytes;
                 loads[destination.index] += segment.extent.storedBytes;
@@ -150,10 +151,10 @@ final class NaiveRun {
         return false;
     }
 
-    private @Nullable Chunk emptiestFor(final Segment segment, final long[] loads) {
-        Chunk best = null;
+    private @Nullable BalancedChunk emptiestFor(final Segment segment, final long[] loads) {
+        BalancedChunk best = null;
         double lowest = segment.chunk.leaves ? Double.MAX_VALUE : 1;
-        for (final Chunk chunk : truth.chunks) {
+        for (final BalancedChunk chunk : truth.chunks) {
             final double fill = (double) loads[chunk.index] / targets[chunk.index];
             if (!chunk.leaves && fill < lowest && !hasSiblingIn(segment, chunk.rack)) {
                 best = chunk;

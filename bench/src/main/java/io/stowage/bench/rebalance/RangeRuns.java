@@ -2,10 +2,10 @@ package io.stowage.bench.rebalance;
 
 import io.stowage.bench.BenchException;
 import io.stowage.bench.output.Numbers;
+import io.stowage.bench.rebalance.BalanceScenario.Pace;
+import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.RebalanceReport.Ranges;
 import io.stowage.bench.rebalance.RebalanceReport.Width;
-import io.stowage.bench.rebalance.Scenario.Pace;
-import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.bench.rebalance.Shape.Change;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.DrainReplyDecoder;
@@ -94,7 +94,7 @@ final class RangeRuns {
         return soonest.length == 0 ? null : new Width(Numbers.median(soonest), Numbers.median(latest));
     }
 
-    private static Scenario draw(
+    private static BalanceScenario draw(
             final boolean isDrain, final boolean changesSpeed, final boolean isQuick, final SplittableRandom random) {
         final Change change = (isDrain ? DRAINS : BALANCES).get(random.nextInt(3));
         final boolean isCoded = random.nextInt(3) == 0;
@@ -122,10 +122,10 @@ final class RangeRuns {
         if (isDrain && random.nextBoolean()) {
             traits.add(Trait.NO_BALANCE);
         }
-        return new Scenario(change.name(), shape, 1 << (2 * random.nextInt(4)), pace, traits);
+        return new BalanceScenario(change.name(), shape, 1 << (2 * random.nextInt(4)), pace, traits);
     }
 
-    private static Watched watch(final Scenario scenario, final boolean isDrain, final long seed) {
+    private static Watched watch(final BalanceScenario scenario, final boolean isDrain, final long seed) {
         try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
             final List<Shown> shown = new ArrayList<>();
             do {

@@ -15,7 +15,7 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
     public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
         static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
 
-        boolean areMetBy(final Outcome outcome) {
+        boolean areMetBy(final BalanceOutcome outcome) {
             return outcome.moved() <= moved
                     && outcome.fullest() <= fullest
                     && outcome.emptiest() >= emptiest
@@ -31,7 +31,11 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
      * @param naive     by the name of the rule.
      */
     public record Balance(
-            String scenario, Outcome stowage, int idlePeriods, long idleBytes, Map<String, Outcome> naive) {}
+            String scenario,
+            BalanceOutcome stowage,
+            int idlePeriods,
+            long idleBytes,
+            Map<String, BalanceOutcome> naive) {}
 
     /**
      * How well the ranges held that were shown from a tenth of the progress on.
@@ -82,7 +86,7 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
             long garbageBytes) {}
 
     private record Row(
-            String title, Outcome outcome, @Nullable Long idleBytes) {}
+            String title, BalanceOutcome outcome, @Nullable Long idleBytes) {}
 
     @Override
     public boolean hasFailed() {
@@ -99,7 +103,9 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
     private String balanceText() {
         final List<Row> rows = new ArrayList<>();
         rows.add(new Row(
-                "target", new Outcome(targets.moved, targets.fullest, targets.emptiest, targets.periods, 0, 0, 0), 0L));
+                "target",
+                new BalanceOutcome(targets.moved, targets.fullest, targets.emptiest, targets.periods, 0, 0, 0),
+                0L));
         for (final Balance each : balance) {
             rows.add(new Row(each.scenario, each.stowage, each.idleBytes));
             each.naive.forEach((rule, outcome) -> rows.add(new Row("- " + rule, outcome, null)));

@@ -1,7 +1,7 @@
 package io.stowage.bench.rebalance;
 
+import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.Extent.Segment;
-import io.stowage.bench.rebalance.Scenario.Trait;
 import io.stowage.bench.rebalance.Shape.Change;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ final class Truth {
     private static final double FILL = 0.6;
     private static final long THIN_BLOCK_BYTES = 256L << 10;
 
-    final List<Chunk> chunks = new ArrayList<>();
+    final List<BalancedChunk> chunks = new ArrayList<>();
     final List<Extent> extents = new ArrayList<>();
     long movedBytes;
     long movedTwiceBytes;
@@ -27,13 +27,13 @@ final class Truth {
     private final int[][] counts;
 
     /** Fills the cluster at random, each segment of an extent in another rack, and makes the change. */
-    Truth(final Scenario scenario, final long seed) {
+    Truth(final BalanceScenario scenario, final long seed) {
         shape = scenario.shape();
         final int oldNodes = shape.racks() * shape.nodes();
         for (int node = 0; node < oldNodes; node++) {
             addNode(node, node / shape.nodes());
         }
-        final List<Chunk> old = List.copyOf(chunks);
+        final List<BalancedChunk> old = List.copyOf(chunks);
         final boolean isRack = shape.change() == Change.RACK_JOINS;
         for (int i = 0; i < shape.count() && (isRack || shape.change() == Change.NODES_JOIN); i++) {
             addNode(oldNodes + i, isRack ? shape.racks() : i % shape.racks());
@@ -47,12 +47,12 @@ final class Truth {
     private void addNode(final int node, final int rack) {
         for (int i = 0; i < shape.chunks(); i++) {
             final int index = chunks.size();
-            chunks.add(new Chunk(
+            chunks.add(new BalancedChunk(
                     index, node, rack, (shape.unitExtents() * Shape.EXTENT_BYTES) << (index % shape.sizes())));
         }
     }
 
-    private boolean leaves(final Chunk chunk) {
+    private boolean leaves(final BalancedChunk chunk) {
         final boolean isOnNode = chunk.rack < shape.count() && chunk.node % shape.nodes() == 0;
         return switch (shape.change()) {
             case CHUNKS_LEAVE -> isOnNode && chunk.index % shape.chunks() == 0;
@@ -62,18 +62,18 @@ final class Truth {
         };
     }
 
-    private void fill(final Scenario scenario, final List<Chunk> old, final SplittableRandom random) {
-        final List<Chunk> lots = new ArrayList<>();
-        for (final Chunk chunk : old) {
+    private void fill(final BalanceScenario scenario, final List<BalancedChunk> old, final SplittableRandom random) {
+        final List<BalancedChunk> lots = new ArrayList<>();
+        for (final BalancedChunk chunk : old) {
             final int percent = shape.change() == Change.SKEW ? random.nextInt(80, 121) : 100;
             lots.addAll(Collections.nCopies(percent << (chunk.index % shape.sizes()), chunk));
         }
         final long blocks = shape.segmentBytes() / THIN_BLOCK_BYTES;
         double left = FILL * old.stream().mapToLong(each -> each.capacityBytes).sum();
         while (left > 0) {
-            final List<Chunk> places = new ArrayList<>();
+            final List<BalancedChunk> places = new ArrayList<>();
             while (places.size() < shape.width()) {
-                final Chunk drawn = lots.get(random.nextInt(lots.size()));
+                final BalancedChunk drawn = lots.get(random.nextInt(lots.size()));
                 if (places.stream().noneMatch(each -> each.rack == drawn.rack)) {
                     places.add(drawn);
                 }
@@ -84,8 +84,8 @@ final class Truth {
         }
     }
 
-    void add(final Extent extent, final List<Chunk> places) {
-        for (final Chunk chunk : places) {
+    void add(final Extent extent, final List<BalancedChunk> places) {
+        for (final BalancedChunk chunk : places) {
             extent.segments.add(new Segment(extent, chunk));
             put(extent.segments.getLast());
         }
@@ -106,7 +106,7 @@ final class Truth {
     }
 
     /** The segments of an extent manager on a chunk. */
-    List<Segment> held(final int owner, final Chunk chunk) {
+    List<Segment> held(final int owner, final BalancedChunk chunk) {
         return holdings.get(owner * chunks.size() + chunk.index);
     }
 
@@ -115,7 +115,7 @@ final class Truth {
         return counts[owner].clone();
     }
 
-    void move(final Segment segment, final Chunk destination) {
+    void move(final Segment segment, final BalancedChunk destination) {
         final long bytes = segment.extent.storedBytes;
         held(segment.extent.owner, segment.chunk).remove(segment);
         segment.chunk.storedBytes -= bytes;
@@ -165,7 +165,7 @@ final class Truth {
                 .summaryStatistics();
     }
 
-    Stream<Chunk> staying() {
+    Stream<BalancedChunk> staying() {
         return chunks.stream().filter(each -> !each.leaves);
     }
 
@@ -184,7 +184,7 @@ final class Truth {
                 .count();
     }
 
-    private static int pairs(final Extent extent, final ToIntFunction<Chunk> domain) {
+    private static int pairs(final Extent extent, final ToIntFunction<BalancedChunk> domain) {
         int pairs = 0;
         for (int i = 0; i < extent.segments.size(); i++) {
             for (int j = 0; j < i; j++) {

@@ -48,7 +48,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
             String reason,
             String effect,
             List<Part> hint,
-            List<Place> places,
+            List<ConcernedPlace> places,
             int more,
             List<Integer> chunks) {}
 
@@ -84,7 +84,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
     private static Item item(final Finding finding, final Fleet fleet) {
         final boolean isError = finding.level() == Level.ERROR;
         final boolean isPlanned = !isError && PLANNED.contains(finding.code());
-        final List<Place> places = Place.of(finding.concerns(), fleet);
+        final List<ConcernedPlace> places = ConcernedPlace.of(finding.concerns(), fleet);
         return new Item(
                 finding.code(),
                 isPlanned ? PLANNED_TONE : finding.level().toString(),
@@ -94,7 +94,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 parts(finding),
                 places.stream().limit(MAX_PLACES).toList(),
                 Math.max(0, places.size() - MAX_PLACES),
-                Place.chunksOf(finding.concerns(), fleet));
+                ConcernedPlace.chunksOf(finding.concerns(), fleet));
     }
 
     /** A name may look like a command, as that of a pool in {@code pool 'stowage em remove 1' needs}: names are found first, and stay words. */

@@ -29,7 +29,7 @@ public final class HttpsDoor implements HttpsSide {
     private final Map<Role, Share> shares = new EnumMap<>(Role.class);
     private final ThreadPoolExecutor threads;
     private final KeptSessions sessions;
-    private final Requests requests;
+    private final HttpsRequests requests;
 
     /** A request that was let in, and has a place until that is left. */
     record Admitted(List<Role> roles, RequestHead head, Share.Place place) {}
@@ -57,7 +57,7 @@ public final class HttpsDoor implements HttpsSide {
                         .incarnation(1),
                 limits,
                 threads);
-        requests = new Requests(sessions, limits);
+        requests = new HttpsRequests(sessions, limits);
     }
 
     @Override

@@ -95,7 +95,7 @@ final class ClusterBackupCommand implements Runnable {
         }
     }
 
-    private void tell(final Terminal terminal, final Holdings holdings) {
+    private void tell(final Terminal terminal, final MemberHoldings holdings) {
         terminal.line(json ? Json.line(holdings.json()) : "holds " + holdings.words());
         terminal.flush();
     }

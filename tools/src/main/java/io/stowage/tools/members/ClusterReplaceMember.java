@@ -102,7 +102,8 @@ final class ClusterReplaceMember implements Runnable {
             throw new ToolException("member " + number
                     + " is the only one: nobody has what it had; restore a backup into " + directory);
         }
-        final Holdings holdings = copy(directory, list, options.source(settings, others, names, others.size() > 1));
+        final MemberHoldings holdings =
+                copy(directory, list, options.source(settings, others, names, others.size() > 1));
         final Terminal terminal = Stowage.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(holdings.json()));
@@ -133,12 +134,12 @@ final class ClusterReplaceMember implements Runnable {
         return new MemberEndpoints.Member(member.id(), isBare ? '[' + host + ']' : host, member.port());
     }
 
-    private Holdings copy(final Path directory, final ListedHosts list, final LogCopySource source) {
+    private MemberHoldings copy(final Path directory, final ListedHosts list, final LogCopySource source) {
         final Progress progress = new Progress(Stowage.of(spec).terminal());
         final Path unfinished = directory.resolve(UNFINISHED);
         // Of a replacement that was broken off: which cluster and log it was of is not known.
         IoUtil.delete(unfinished.toFile(), true);
-        final Holdings holdings;
+        final MemberHoldings holdings;
         try (Running running = Running.until(null, spec.commandLine());
                 LogCopy copy = LogCopy.start(unfinished, source)) {
             while (running.goesOn() && !copy.isComplete()) {

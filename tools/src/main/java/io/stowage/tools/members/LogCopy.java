@@ -128,7 +128,7 @@ final class LogCopy implements AutoCloseable {
     }
 
     /** What is there now. */
-    Holdings holdings() {
+    MemberHoldings holdings() {
         try (AeronArchive archive = AeronArchive.connect(RecordedLog.localContext(aeronDirectory));
                 RecordingLog recordings = new RecordingLog(to.resolve(CLUSTER).toFile(), false)) {
             final RecordedLog log = RecordedLog.in(archive);
@@ -139,11 +139,11 @@ final class LogCopy implements AutoCloseable {
                     bytes += archive.getStopPosition(entry.recordingId) - archive.getStartPosition(entry.recordingId);
                 }
             }
-            return new Holdings(
+            return new MemberHoldings(
                     events.sourceMember(),
                     log.start(),
                     log.end(),
-                    snapshot == null ? Holdings.NO_SNAPSHOT : snapshot.logPosition,
+                    snapshot == null ? MemberHoldings.NO_SNAPSHOT : snapshot.logPosition,
                     bytes);
         }
     }

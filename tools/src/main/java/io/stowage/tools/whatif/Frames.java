@@ -14,7 +14,7 @@ import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.command.Frame;
 import io.stowage.tools.whatif.Holdings.Cell;
-import io.stowage.tools.whatif.Rows.Row;
+import io.stowage.tools.whatif.ReportRows.Row;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ final class Frames {
     }
 
     /** A whole report: its begin, its rows, its end. */
-    List<DirectBuffer> report(final DirectBuffer original, final long version, final Rows rows) {
+    List<DirectBuffer> report(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         clear();
         frames.add(signed(
@@ -78,7 +78,7 @@ final class Frames {
     }
 
     /** Changes of rows. */
-    List<DirectBuffer> delta(final DirectBuffer original, final long version, final Rows rows) {
+    List<DirectBuffer> delta(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         final List<Map.Entry<Cell, Row>> all = List.copyOf(rows.all().entrySet());
         for (int first = 0; first < all.size(); first += ROWS_PER_FRAME) {

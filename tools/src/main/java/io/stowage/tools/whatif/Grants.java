@@ -60,7 +60,7 @@ final class Grants {
     }
 
     /** As many as were asked for; a command that was refused as a whole refused each. */
-    static List<Granted> granted(final Answers answers, final int items) {
+    static List<Granted> granted(final EntryAnswers answers, final int items) {
         final List<Granted> granted = new ArrayList<>();
         for (final DirectBuffer reply : answers.replies()) {
             switch (templateId(reply)) {

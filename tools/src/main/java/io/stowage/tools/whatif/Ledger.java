@@ -2,7 +2,7 @@ package io.stowage.tools.whatif;
 
 import io.stowage.tools.whatif.Bag.Spot;
 import io.stowage.tools.whatif.Holdings.Cell;
-import io.stowage.tools.whatif.Rows.Row;
+import io.stowage.tools.whatif.ReportRows.Row;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,13 +18,13 @@ final class Ledger {
     }
 
     /** A full report: the rows that it has in the other history. */
-    Rows report(final long version, final Rows told, final boolean keepsExtra) {
+    ReportRows report(final long version, final ReportRows told, final boolean keepsExtra) {
         held.cover(version, keepsExtra);
         final TreeSet<Cell> cells = new TreeSet<>(held.segments().keySet());
         cells.addAll(held.rx().keySet());
         cells.addAll(told.all().keySet());
         cells.removeIf(cell -> cell.chunk() == Bag.NOWHERE);
-        final Rows missing = new Rows();
+        final ReportRows missing = new ReportRows();
         for (final Cell cell : cells) {
             final Row row = told.of(cell);
             final Bag segments = held.segments().get(cell);
@@ -42,9 +42,9 @@ final class Ledger {
     }
 
     /** A delta: the changes that it makes in the other history. */
-    Rows change(final Rows told) {
-        final Rows other = new Rows();
-        final Rows left = new Rows();
+    ReportRows change(final ReportRows told) {
+        final ReportRows other = new ReportRows();
+        final ReportRows left = new ReportRows();
         told.all().forEach(left::add);
         arrive(left, other);
         makeThin(left, other);
@@ -85,7 +85,7 @@ final class Ledger {
         return other;
     }
 
-    private void arrive(final Rows left, final Rows other) {
+    private void arrive(final ReportRows left, final ReportRows other) {
         for (final Map.Entry<Cell, Row> each : new TreeMap<>(left.all()).entrySet()) {
             final Cell cell = each.getKey();
             final Row row = each.getValue();
@@ -100,7 +100,7 @@ final class Ledger {
         }
     }
 
-    private void makeThin(final Rows left, final Rows other) {
+    private void makeThin(final ReportRows left, final ReportRows other) {
         for (final Map.Entry<Cell, Row> each : new TreeMap<>(left.all()).entrySet()) {
             final Cell thin = each.getKey();
             final Cell thick = new Cell(thin.chunk(), thin.spaceClass() & ~THIN);
@@ -122,7 +122,7 @@ final class Ledger {
     }
 
     private static void tell(
-            final Rows other, final Spot spot, final Cell cell, final long segments, final long rxSegments) {
+            final ReportRows other, final Spot spot, final Cell cell, final long segments, final long rxSegments) {
         if (spot.chunk() != Bag.NOWHERE) {
             other.add(
                     new Cell(spot.chunk(), cell.spaceClass()),
@@ -130,8 +130,8 @@ final class Ledger {
         }
     }
 
-    private Rows inOther() {
-        final Rows rows = new Rows();
+    private ReportRows inOther() {
+        final ReportRows rows = new ReportRows();
         held.segments().forEach((cell, bag) -> bag.spots().forEach((spot, count) -> tell(rows, spot, cell, count, 0)));
         held.rx().forEach((cell, bag) -> bag.spots().forEach((spot, count) -> tell(rows, spot, cell, 0, count)));
         return rows;

@@ -15,14 +15,14 @@ final class Tally {
     private final Map<ResultCode, Long> allocations = new TreeMap<>();
     private final Map<ResultCode, Long> repositions = new TreeMap<>();
     private final Map<String, Long> refusals = new TreeMap<>();
-    private final Map<Places.Level, Long> shared = new TreeMap<>();
+    private final Map<ChunkDomains.Level, Long> shared = new TreeMap<>();
     private long segments;
     private long bytes;
     private long extents;
 
     /** A reservation, with its items. */
     void reservation(
-            final DirectBuffer frame, final List<Asked> asked, final List<Granted> granted, final Places places) {
+            final DirectBuffer frame, final List<Asked> asked, final List<Granted> granted, final ChunkDomains places) {
         final boolean isAllocation =
                 Engine.templateId(frame, 0, frame.capacity()) == ReserveForAllocationDecoder.TEMPLATE_ID;
         for (int i = 0; i < asked.size(); i++) {
@@ -36,7 +36,7 @@ final class Tally {
         }
     }
 
-    private void spread(final List<Integer> chunks, final int perExtent, final Places places) {
+    private void spread(final List<Integer> chunks, final int perExtent, final ChunkDomains places) {
         for (int first = 0; perExtent > 0 && first + perExtent <= chunks.size(); first += perExtent) {
             extents++;
             places.shared(chunks.subList(first, first + perExtent))
@@ -65,7 +65,7 @@ final class Tally {
     }
 
     /** Extents with two segments in one domain, by its level. */
-    Map<Places.Level, Long> shared() {
+    Map<ChunkDomains.Level, Long> shared() {
         return shared;
     }
 

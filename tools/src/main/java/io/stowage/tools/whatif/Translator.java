@@ -39,7 +39,7 @@ final class Translator {
     private static final CommandHeaderDecoder SENDER = new CommandHeaderDecoder();
 
     private final Map<Integer, Holdings> held = new HashMap<>();
-    private final Map<Integer, Rows> reports = new HashMap<>();
+    private final Map<Integer, ReportRows> reports = new HashMap<>();
     private final ThinShares shares = new ThinShares();
     private final Frames frames = new Frames();
     private final boolean keepsExtra;
@@ -63,7 +63,7 @@ final class Translator {
     }
 
     /** What is put to the other history, once the first one has answered. */
-    List<DirectBuffer> translate(final JournalEntry entry, final Answers answers, final boolean haveParted) {
+    List<DirectBuffer> translate(final JournalEntry entry, final EntryAnswers answers, final boolean haveParted) {
         final DirectBuffer frame = entry.frame();
         final boolean isWellFormed = CommandShape.check(frame, 0, frame.capacity()) == Reason.NONE;
         final int templateId = isWellFormed ? Engine.templateId(frame, 0, frame.capacity()) : -1;
@@ -100,11 +100,11 @@ final class Translator {
             case FreeForAllocationDecoder.TEMPLATE_ID -> freeForAllocation(frame, em);
             case FreeForRepositionDecoder.TEMPLATE_ID -> freeForReposition(frame, em);
             case ReportSpaceBeginDecoder.TEMPLATE_ID -> {
-                reports.put(em, new Rows());
+                reports.put(em, new ReportRows());
                 yield List.of(frame);
             }
             case ReportSpaceRowsDecoder.TEMPLATE_ID -> {
-                reports.computeIfAbsent(em, key -> new Rows()).addReport(frame);
+                reports.computeIfAbsent(em, key -> new ReportRows()).addReport(frame);
                 // The whole report is put at its end, when it is known to count.
                 yield List.of();
             }
@@ -112,27 +112,27 @@ final class Translator {
                 final long version = new ReportSpaceEndDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                final Rows told = reports.remove(em);
-                final Rows rows = ledger(em).report(version, told == null ? new Rows() : told, keepsExtra);
+                final ReportRows told = reports.remove(em);
+                final ReportRows rows = ledger(em).report(version, told == null ? new ReportRows() : told, keepsExtra);
                 yield frames.report(frame, version, rows);
             }
             case SpaceDeltaDecoder.TEMPLATE_ID -> {
                 final long version = new SpaceDeltaDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(Rows.ofDelta(frame)));
+                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofDelta(frame)));
             }
             case UpdateProvisionDecoder.TEMPLATE_ID -> {
                 final long version = new UpdateProvisionDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(Rows.ofProvisionChange(frame)));
+                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofProvisionChange(frame)));
             }
             case RemoveExtentsDecoder.TEMPLATE_ID -> {
                 final long version = new RemoveExtentsDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(Rows.ofRemoval(frame)));
+                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofRemoval(frame)));
             }
             case KeepAliveDecoder.TEMPLATE_ID -> {
                 final int chunk = (int) new KeepAliveDecoder()

@@ -19,7 +19,7 @@ import io.stowage.tools.journal.CommandSchema;
 import io.stowage.tools.journal.JournalEntry;
 import io.stowage.tools.journal.StateListing;
 import io.stowage.tools.output.Text;
-import io.stowage.tools.whatif.Answers.Answer;
+import io.stowage.tools.whatif.EntryAnswers.Answer;
 import io.stowage.tools.whatif.Grants.Asked;
 import io.stowage.tools.whatif.Grants.Granted;
 import java.util.ArrayList;
@@ -34,12 +34,12 @@ final class TwoHistories {
 
     private final Engine engine;
     private final Engine other;
-    private final Changes changes;
+    private final OtherSettings changes;
     private final CommandSchema schema;
     private final StateListing listing;
-    private final Places places;
-    private final Answers answers = new Answers();
-    private final Answers otherAnswers = new Answers();
+    private final ChunkDomains places;
+    private final EntryAnswers answers = new EntryAnswers();
+    private final EntryAnswers otherAnswers = new EntryAnswers();
     private final Tally tally = new Tally();
     private final Tally otherTally = new Tally();
     private final List<Sample> samples = new ArrayList<>();
@@ -53,7 +53,7 @@ final class TwoHistories {
     TwoHistories(
             final Engine engine,
             final Engine other,
-            final Changes changes,
+            final OtherSettings changes,
             final boolean keepsExtra,
             final CommandSchema schema) {
         this.engine = engine;
@@ -61,7 +61,7 @@ final class TwoHistories {
         this.changes = changes;
         this.schema = schema;
         listing = new StateListing(schema);
-        places = new Places(listing);
+        places = new ChunkDomains(listing);
         translator = new Translator(keepsExtra, thinBlockBytes());
     }
 
@@ -199,7 +199,7 @@ final class TwoHistories {
         }
     }
 
-    private static long id(final Answers answers) {
+    private static long id(final EntryAnswers answers) {
         final DirectBuffer reply = answers.replies().getFirst();
         if (answers.result(reply) != ResultCode.OK) {
             return 0;

@@ -90,22 +90,22 @@ public final class WhatIfJournal implements Runnable {
         final Terminal terminal = Stowage.of(spec).terminal();
         final Path directory = source.directory();
         final CommandSchema schema = new CommandSchema();
-        final Changes changes = changes();
+        final OtherSettings changes = changes();
         final PointInLog begin = begin(directory);
         try (ReplayedState start = ReplayedState.at(directory, source.limits(), begin, true, terminal);
                 Engine other = copy(start.engine(), changes.limits(source))) {
             final TwoHistories both = new TwoHistories(start.engine(), other, changes, !dropsExtra, schema);
             final long first = start.engine().position();
             run(directory, both, new Progress(terminal));
-            final Page page = new WhatIfPage(both, changes, schema, first, !dropsExtra);
+            final Page page = new HistoriesPage(both, changes, schema, first, !dropsExtra);
             terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
             terminal.flush();
         }
     }
 
-    private Changes changes() {
+    private OtherSettings changes() {
         try {
-            return Changes.of(texts);
+            return OtherSettings.of(texts);
         } catch (final IllegalArgumentException notASetting) {
             throw new ParameterException(spec.commandLine(), String.valueOf(notASetting.getMessage()), notASetting);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.tools.whatif.Bag.Spot;
 import io.stowage.tools.whatif.Holdings.Cell;
-import io.stowage.tools.whatif.Rows.Row;
+import io.stowage.tools.whatif.ReportRows.Row;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,8 +31,8 @@ class LedgerTest {
         return new Cell(chunk, THIN);
     }
 
-    private static Rows rows(final Map<Cell, Row> all) {
-        final Rows rows = new Rows();
+    private static ReportRows rows(final Map<Cell, Row> all) {
+        final ReportRows rows = new ReportRows();
         all.forEach(rows::add);
         return rows;
     }
@@ -90,7 +90,7 @@ class LedgerTest {
     void shouldForgetWhatWasGrantedAndNeverReported() {
         held.granted(2, false, thick(1), new Spot(6, SIZE));
 
-        final Rows other = ledger.report(3, rows(Map.of(thick(1), ONE, thick(2), ONE)), true);
+        final ReportRows other = ledger.report(3, rows(Map.of(thick(1), ONE, thick(2), ONE)), true);
 
         assertThat(other.all().values()).containsExactly(ONE, ONE);
     }
@@ -141,7 +141,7 @@ class LedgerTest {
     @Test
     void shouldKeepOrLetGoWhatOnlyTheOtherHistoryGranted() {
         held.granted(2, false, thick(Bag.NOWHERE), new Spot(6, SIZE));
-        final Rows told = rows(Map.of(thick(1), ONE, thick(2), ONE));
+        final ReportRows told = rows(Map.of(thick(1), ONE, thick(2), ONE));
 
         assertThat(ledger.report(3, told, true).all()).containsEntry(thick(6), ONE);
 

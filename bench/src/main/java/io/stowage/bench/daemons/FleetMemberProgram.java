@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /** A member of a cluster as a process of its own, at its defaults. Speaks like {@link ServerProgram}, but tells a position only while it leads. */
-final class MemberProgram {
+final class FleetMemberProgram {
     static final long NOT_LEADING = -1;
 
     private static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5708L);
 
-    private MemberProgram() {}
+    private FleetMemberProgram() {}
 
     /** Arguments: directory, members, number of this one, secrets file. */
     public static void main(final String[] args) throws IOException {

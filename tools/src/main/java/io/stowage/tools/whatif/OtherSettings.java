@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What is to be otherwise in the other history: settings of the cluster, and limits of the engine. */
-final class Changes {
+final class OtherSettings {
     private static final String LIMITS = "limits.";
     private static final int FRAME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SetConfigEncoder.BLOCK_LENGTH;
 
@@ -37,8 +37,8 @@ final class Changes {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
     /** Reads what a person wrote; refuses what is no key, no value, or cannot be changed in a history. */
-    static Changes of(final Map<String, String> texts) {
-        final Changes changes = new Changes();
+    static OtherSettings of(final Map<String, String> texts) {
+        final OtherSettings changes = new OtherSettings();
         texts.forEach(changes::add);
         return changes;
     }

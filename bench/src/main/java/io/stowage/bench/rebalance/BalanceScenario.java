@@ -3,7 +3,7 @@ package io.stowage.bench.rebalance;
 import java.util.Set;
 
 /** What a run is about. */
-record Scenario(String name, Shape shape, int extentManagers, Pace pace, Set<Trait> traits) {
+record BalanceScenario(String name, Shape shape, int extentManagers, Pace pace, Set<Trait> traits) {
     /** What makes a run harder or other than the plain one. */
     enum Trait {
         /** Reports and deltas arrive one period late. */

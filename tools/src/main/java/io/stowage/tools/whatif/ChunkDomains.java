@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** Where the chunks stand, to tell whether segments of an extent share a domain. */
-final class Places {
+final class ChunkDomains {
     private final StateListing listing;
     private final Map<Integer, Place> byChunk = new HashMap<>();
     private boolean isKnown;
 
-    Places(final StateListing listing) {
+    ChunkDomains(final StateListing listing) {
         this.listing = listing;
     }
 

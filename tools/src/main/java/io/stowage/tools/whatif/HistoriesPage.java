@@ -27,19 +27,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Two histories side by side, for people and for programs. */
-final class WhatIfPage implements Page {
+final class HistoriesPage implements Page {
     private static final int LONGEST_LINE = 400;
 
     private final TwoHistories both;
-    private final Changes changes;
+    private final OtherSettings changes;
     private final CommandSchema schema;
     private final long first;
     private final Partners partners;
     private final boolean keepsExtra;
 
-    WhatIfPage(
+    HistoriesPage(
             final TwoHistories both,
-            final Changes changes,
+            final OtherSettings changes,
             final CommandSchema schema,
             final long first,
             final boolean keepsExtra) {
@@ -170,9 +170,9 @@ final class WhatIfPage implements Page {
         return schema.name(frame, 0, frame.capacity()) + " " + EntryPrinter.words(schema, frame, 0, frame.capacity());
     }
 
-    private String answers(final List<Answers.Answer> answers) {
+    private String answers(final List<EntryAnswers.Answer> answers) {
         final List<String> words = new ArrayList<>();
-        for (final Answers.Answer answer : answers) {
+        for (final EntryAnswers.Answer answer : answers) {
             words.add(schema.name(answer.frame(), 0, answer.frame().capacity()) + " "
                     + EntryPrinter.answer(schema, answer.frame()));
         }
@@ -209,7 +209,7 @@ final class WhatIfPage implements Page {
                 Text.bytes(both.tally().bytes()),
                 Text.bytes(both.otherTally().bytes())));
         results(lines, "repositions ", Tally::repositions);
-        for (final Places.Level level : Places.Level.values()) {
+        for (final ChunkDomains.Level level : ChunkDomains.Level.values()) {
             lines.add(new Line(
                     "extents with two segments in a " + level.name().toLowerCase(Locale.ROOT),
                     Text.count(both.tally().shared().getOrDefault(level, 0L)),

@@ -1,7 +1,7 @@
 package io.stowage.bench.rebalance;
 
 /** A chunk as it truly is. Its id in the engine is its index plus one. */
-final class Chunk {
+final class BalancedChunk {
     final int index;
     final int node;
     final int rack;
@@ -13,7 +13,7 @@ final class Chunk {
     long silentUntilMs;
     long fence = -1;
 
-    Chunk(final int index, final int node, final int rack, final long capacityBytes) {
+    BalancedChunk(final int index, final int node, final int rack, final long capacityBytes) {
         this.index = index;
         this.node = node;
         this.rack = rack;

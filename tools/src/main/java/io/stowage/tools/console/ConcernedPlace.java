@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
  * @param link   opens it on the page; empty: the map does not have it.
  * @param detail what is wrong there; may be empty.
  */
-public record Place(String name, String link, String detail) {
+public record ConcernedPlace(String name, String link, String detail) {
     private static final String CHUNK = "chunk";
     private static final String NODE = "node";
 
     /** Others than chunks come first: there are few, and they are mostly the cause. */
-    static List<Place> of(final List<Concern> concerns, final Fleet fleet) {
+    static List<ConcernedPlace> of(final List<Concern> concerns, final Fleet fleet) {
         final Map<Integer, Integer> hitOnNode = new HashMap<>();
         ids(concerns, CHUNK).forEach(chunk -> hitOnNode.merge(fleet.nodeOf(chunk), 1, Integer::sum));
         final Map<List<String>, Integer> hitInRack = new HashMap<>();
@@ -35,8 +35,8 @@ public record Place(String name, String link, String detail) {
             hitInRack.merge(rack(node), hitOnNode.getOrDefault(node.node(), 0), Integer::sum);
             rackSizes.merge(rack(node), node.chunks(), Integer::sum);
         }
-        final List<Place> others = new ArrayList<>();
-        final Set<Place> chunks = new LinkedHashSet<>();
+        final List<ConcernedPlace> others = new ArrayList<>();
+        final Set<ConcernedPlace> chunks = new LinkedHashSet<>();
         for (final Concern concern : concerns) {
             final NodeRow node = concern.kind().equals(CHUNK) ? fleet.node(fleet.nodeOf(concern.id())) : null;
             if (node == null) {
@@ -46,12 +46,12 @@ public record Place(String name, String link, String detail) {
             final int inRack = rackSizes.getOrDefault(rack(node), 0);
             final int onNode = node.chunks();
             if (hitInRack.getOrDefault(rack(node), 0) == inRack && inRack > onNode) {
-                chunks.add(new Place(
+                chunks.add(new ConcernedPlace(
                         "rack " + node.rack(),
                         "#zone=" + encoded(node.zone()) + "&rack=" + encoded(node.rack()),
                         "all " + Text.count(inRack, CHUNK)));
             } else if (hitOnNode.getOrDefault(node.node(), 0) == onNode && onNode > 1) {
-                chunks.add(new Place(
+                chunks.add(new ConcernedPlace(
                         "node " + fleet.nodeName(node.node()),
                         "#node=" + node.node(),
                         "all " + Text.count(onNode, CHUNK)));
@@ -72,8 +72,8 @@ public record Place(String name, String link, String detail) {
                 .toList();
     }
 
-    private static Place of(final Concern concern, final String link) {
-        return new Place(
+    private static ConcernedPlace of(final Concern concern, final String link) {
+        return new ConcernedPlace(
                 Concern.of(concern.kind(), concern.id(), concern.name()).text(), link, concern.detail());
     }
 

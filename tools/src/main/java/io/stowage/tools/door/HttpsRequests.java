@@ -21,12 +21,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** Answers requests that have arrived whole. Waits, so it is not for the door's thread. */
-final class Requests {
+final class HttpsRequests {
     private final KeptSessions sessions;
     private final HttpsLimits limits;
     private final Map<Role, FirstAnswers> firstAnswers = new ConcurrentHashMap<>();
 
-    Requests(final KeptSessions sessions, final HttpsLimits limits) {
+    HttpsRequests(final KeptSessions sessions, final HttpsLimits limits) {
         this.sessions = sessions;
         this.limits = limits;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotPosition of the newest snapshot; -1: there is none, and the log alone makes the state.
  * @param bytes            of log and snapshots.
  */
-record Holdings(int member, long logStart, long logPosition, long snapshotPosition, long bytes) {
+record MemberHoldings(int member, long logStart, long logPosition, long snapshotPosition, long bytes) {
     /** Snapshot where there is none. */
     static final long NO_SNAPSHOT = -1;
 

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** All that an engine said to one entry, in order. */
-final class Answers implements ReplySink {
+final class EntryAnswers implements ReplySink {
     private static final int REPLY = -1;
 
     private final List<Answer> all = new ArrayList<>();
@@ -50,7 +50,7 @@ final class Answers implements ReplySink {
         return List.copyOf(all);
     }
 
-    boolean isSameAs(final Answers other) {
+    boolean isSameAs(final EntryAnswers other) {
         return all.equals(other.all);
     }
 

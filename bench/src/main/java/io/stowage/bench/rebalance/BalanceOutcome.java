@@ -12,7 +12,7 @@ import java.util.DoubleSummaryStatistics;
  * @param undrainedBytes  left on the chunks that were to be drained.
  * @param lessSpread      extents of which more segments share a rack or node than before.
  */
-public record Outcome(
+public record BalanceOutcome(
         double moved,
         double fullest,
         double emptiest,
@@ -23,9 +23,9 @@ public record Outcome(
     /** A run is given up after so many. */
     static final int MOST_PERIODS = 60;
 
-    static Outcome of(final Truth truth, final double lowerBoundBytes, final long periods) {
+    static BalanceOutcome of(final Truth truth, final double lowerBoundBytes, final long periods) {
         final DoubleSummaryStatistics fills = truth.fills();
-        return new Outcome(
+        return new BalanceOutcome(
                 (double) truth.movedBytes / lowerBoundBytes,
                 fills.getMax(),
                 fills.getMin(),

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
 /** Rows of a report, or of a delta, summed up by chunk and space class. */
-final class Rows {
+final class ReportRows {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
     private static final int THIN = 2;
 
@@ -62,8 +62,8 @@ final class Rows {
         }
     }
 
-    static Rows ofDelta(final DirectBuffer frame) {
-        final Rows rows = new Rows();
+    static ReportRows ofDelta(final DirectBuffer frame) {
+        final ReportRows rows = new ReportRows();
         final SpaceDeltaDecoder delta = new SpaceDeltaDecoder().wrapAndApplyHeader(frame, 0, HEADER);
         for (final SpaceDeltaDecoder.RowsDecoder row : delta.rows()) {
             rows.add(
@@ -73,8 +73,8 @@ final class Rows {
         return rows;
     }
 
-    static Rows ofProvisionChange(final DirectBuffer frame) {
-        final Rows rows = new Rows();
+    static ReportRows ofProvisionChange(final DirectBuffer frame) {
+        final ReportRows rows = new ReportRows();
         final UpdateProvisionDecoder change = new UpdateProvisionDecoder().wrapAndApplyHeader(frame, 0, HEADER);
         for (final UpdateProvisionDecoder.RowsDecoder row : change.rows()) {
             final int thick = row.tierRaw() << 2 | row.priorityRaw();
@@ -84,8 +84,8 @@ final class Rows {
         return rows;
     }
 
-    static Rows ofRemoval(final DirectBuffer frame) {
-        final Rows rows = new Rows();
+    static ReportRows ofRemoval(final DirectBuffer frame) {
+        final ReportRows rows = new ReportRows();
         final RemoveExtentsDecoder removal = new RemoveExtentsDecoder().wrapAndApplyHeader(frame, 0, HEADER);
         for (final RemoveExtentsDecoder.RowsDecoder row : removal.rows()) {
             rows.add(
