@@ -383,7 +383,7 @@
 
   <dependencies>
     <dependency>
-      <groupId>info.picocli</groupId>
+      <groupId>io.stowage.thirdparty</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
