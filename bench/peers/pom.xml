@@ -12,25 +12,39 @@
 
   <artifactId>stowage-bench-peers</artifactId>
   <name>Stowage bench peers</name>
-  <description>The placement policies of other systems, run by the benchmark as a child process. In no build but with the profile peers, never part of a distribution.</description>
+  <description>The placement policies and services of other systems, run by the benchmark as a child process. In no build but with the profile peers, never part of a distribution.</description>
 
   <properties>
+    <bouncycastle.version>1.85</bouncycastle.version>
+    <commons-cli.version>1.9.0</commons-cli.version>
     <commons-codec.version>1.22.0</commons-codec.version>
     <commons-collections4.version>4.5.0</commons-collections4.version>
+    <commons-compress.version>1.26.1</commons-compress.version>
     <commons-configuration2.version>2.15.0</commons-configuration2.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
     <commons-text.version>1.15.0</commons-text.version>
+    <dropwizard.version>3.2.4</dropwizard.version>
     <failureaccess.version>1.0.3</failureaccess.version>
     <guava.version>33.6.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <hadoop-thirdparty.version>1.5.0</hadoop-thirdparty.version>
+    <jackson2.version>2.21.3</jackson2.version>
     <javassist.version>3.31.0-GA</javassist.version>
+    <jaxb.version>2.3.9</jaxb.version>
+    <jersey.version>2.46</jersey.version>
+    <jetty.version>9.4.58.v20250814</jetty.version>
+    <log4j.version>2.26.0</log4j.version>
+    <netty4.version>4.1.130.Final</netty4.version>
+    <opentelemetry.version>1.62.0</opentelemetry.version>
     <ozone.version>2.2.1</ozone.version>
     <protobuf.version>3.25.9</protobuf.version>
     <ratis.version>3.2.1</ratis.version>
     <ratis-thirdparty.version>1.0.11</ratis-thirdparty.version>
     <reflections.version>0.10.2</reflections.version>
+    <rocksdb.version>7.7.3</rocksdb.version>
+    <simpleclient.version>0.16.0</simpleclient.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <stax2.version>4.2.1</stax2.version>
     <woodstox.version>5.4.0</woodstox.version>
   </properties>
@@ -52,7 +66,7 @@
 
   <!--
     Everything of the peers comes without what it would bring along, and what it loads when it chooses nodes is named by hand.
-    That keeps web servers, Kerberos, RocksDB and a second logging system away.
+    That keeps Kerberos, ZooKeeper and a second logging system away.
   -->
   <dependencyManagement>
     <dependencies>
@@ -445,7 +459,6 @@
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-auth</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.hadoop.thirdparty</groupId>
@@ -527,6 +540,150 @@
     <dependency>
       <groupId>org.javassist</groupId>
       <artifactId>javassist</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- What the name node loads besides when it starts: it always has a web server. -->
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-webapp</artifactId>
+      <version>${jetty.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.containers</groupId>
+      <artifactId>jersey-container-servlet</artifactId>
+      <version>${jersey.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.inject</groupId>
+      <artifactId>jersey-hk2</artifactId>
+      <version>${jersey.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jaxb</groupId>
+      <artifactId>jaxb-runtime</artifactId>
+      <version>${jaxb.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson2.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>commons-cli</groupId>
+      <artifactId>commons-cli</artifactId>
+      <version>${commons-cli.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${commons-compress.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- And the storage container manager: its log is that of Ratis, its state in RocksDB. -->
+    <dependency>
+      <groupId>org.apache.ozone</groupId>
+      <artifactId>hdds-cli-common</artifactId>
+      <version>${ozone.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ozone</groupId>
+      <artifactId>hdds-interface-admin</artifactId>
+      <version>${ozone.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ozone</groupId>
+      <artifactId>hdds-managed-rocksdb</artifactId>
+      <version>${ozone.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-grpc</artifactId>
+      <version>${ratis.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-metrics-dropwizard3</artifactId>
+      <version>${ratis.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <version>${rocksdb.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+      <version>${dropwizard.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport</artifactId>
+      <version>${netty4.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-trace</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>simpleclient_dropwizard</artifactId>
+      <version>${simpleclient.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-to-slf4j</artifactId>
+      <version>${log4j.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

@@ -125,9 +125,13 @@ final class OzonePeer implements Peer {
     }
 
     private NodeReportProto nodeReport(final int chunk, final long usedBytes) {
-        final long capacityBytes = capacities.get(chunk);
+        return nodeReport(nodes.get(chunk), capacities.get(chunk), usedBytes);
+    }
+
+    /** Of a node with one volume. */
+    static NodeReportProto nodeReport(final DatanodeDetails node, final long capacityBytes, final long usedBytes) {
         final long usedInside = Math.min(usedBytes, capacityBytes);
-        final String id = nodes.get(chunk).getID().toString();
+        final String id = node.getID().toString();
         return NodeReportProto.newBuilder()
                 .addStorageReport(StorageReportProto.newBuilder()
                         .setStorageUuid(id)

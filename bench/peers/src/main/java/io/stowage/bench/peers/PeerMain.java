@@ -10,14 +10,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Measures the placement of one other system and prints one JSON object, on one line. Whatever else there is to say goes to
+ * Measures the placement of one other system and prints a JSON object, on one line, for each measurement. Whatever else there is to say goes to
  * standard error.
  */
 @Command(
         name = "peers",
         mixinStandardHelpOptions = true,
         description = "Measures the placement policies of other systems.",
-        subcommands = {TimeCommand.class, FillCommand.class, ListCommand.class})
+        subcommands = {TimeCommand.class, FillCommand.class, ServeCommand.class, ListCommand.class})
 public final class PeerMain implements Runnable {
     private static final int FAILED = 1;
 
@@ -58,6 +58,6 @@ public final class PeerMain implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "which command? 'time', 'fill' or 'list'");
+        throw new ParameterException(spec.commandLine(), "which command? 'time', 'fill', 'serve' or 'list'");
     }
 }

@@ -70,7 +70,7 @@ final class PeerMainTest {
         return new JsonMapper().readTree(out.toString());
     }
 
-    private static String clusterFile(final Path folder) throws IOException {
+    static String clusterFile(final Path folder) throws IOException {
         final Cluster cluster = Clusters.mixed(4, 4);
         final StringBuilder text = new StringBuilder("# index\tzone\track\tnode\tcapacityBytes\tfullRank\n");
         for (int i = 0; i < cluster.chunkCount(); i++) {

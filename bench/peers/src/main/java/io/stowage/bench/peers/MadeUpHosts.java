@@ -1,0 +1,53 @@
+package io.stowage.bench.peers;
+
+import java.util.List;
+import org.apache.hadoop.net.DNSToSwitchMapping;
+import org.apache.hadoop.net.NetworkTopology;
+
+/**
+ * Addresses for data nodes that are not there, and their racks for a service that asks. They are on loopback, although no service calls its data nodes, and serve
+ * as their names too, which a service would else look up.
+ *
+ * <pre>
+ *  127 | 1 + rack, 7 bits | index of the node, 17 bits
+ * </pre>
+ */
+final class MadeUpHosts implements DNSToSwitchMapping {
+    private static final int INDEX_BITS = 17;
+    private static final int RACKS = 127;
+
+    static String address(final int index, final Place place) {
+        if (index >= 1 << INDEX_BITS || place.rack() >= RACKS) {
+            throw new PeerException("a service takes at most " + (1 << INDEX_BITS) + " chunks in " + RACKS + " racks");
+        }
+        final int host = (1 + place.rack()) << INDEX_BITS | index;
+        return "127." + (host >> 16) + '.' + (host >> 8 & 0xff) + '.' + (host & 0xff);
+    }
+
+    /** A service that took all nodes for one rack would have less to decide than Stowage. */
+    static void requireRacks(final Cluster cluster, final int seen) {
+        if (seen != cluster.rackCount()) {
+            throw new PeerException("the service sees " + seen + " racks of " + cluster.rackCount());
+        }
+    }
+
+    @Override
+    public List<String> resolve(final List<String> addresses) {
+        return addresses.stream().map(MadeUpHosts::location).toList();
+    }
+
+    private static String location(final String address) {
+        final int rack = address.startsWith("127.") ? Integer.parseInt(address.split("\\.", -1)[1]) / 2 - 1 : -1;
+        return rack < 0 ? NetworkTopology.DEFAULT_RACK : '/' + new Place(0, rack).rackName();
+    }
+
+    @Override
+    public void reloadCachedMappings() {
+        // Nothing is cached.
+    }
+
+    @Override
+    public void reloadCachedMappings(final List<String> names) {
+        // Nothing is cached.
+    }
+}

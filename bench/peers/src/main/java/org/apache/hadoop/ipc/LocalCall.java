@@ -1,0 +1,63 @@
+package org.apache.hadoop.ipc;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.hadoop.security.UserGroupInformation;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of Hadoop's RPC without its wire. The name node does not make such a call wait for the edit log: it holds back the answer until the edit is forced,
+ * so one thread can have many under way, as its handlers do. The answer can be caught only in this package.
+ */
+@NullMarked
+public final class LocalCall extends Server.Call {
+    private final UserGroupInformation user;
+    private final CompletableFuture<Boolean> sent = new CompletableFuture<>();
+
+    /** What a handler would run. */
+    @FunctionalInterface
+    public interface Procedure<T> {
+        /** The answer, which is not yet durable. */
+        T run() throws IOException;
+    }
+
+    private LocalCall(final UserGroupInformation user) {
+        super(
+                RpcConstants.INVALID_CALL_ID,
+                RpcConstants.INVALID_RETRY_COUNT,
+                null,
+                null,
+                RPC.RpcKind.RPC_PROTOCOL_BUFFER,
+                RpcConstants.DUMMY_CLIENT_ID);
+        this.user = user;
+    }
+
+    /** Runs a procedure on this thread. Its answer is there when the server would send it. */
+    public static <T> CompletableFuture<T> handle(final UserGroupInformation user, final Procedure<T> procedure)
+            throws IOException {
+        final LocalCall call = new LocalCall(user);
+        Server.getCurCall().set(call);
+        try {
+            final T answer = procedure.run();
+            call.sendResponse();
+            return call.sent.thenApply(_ -> answer);
+        } finally {
+            Server.getCurCall().set(null);
+        }
+    }
+
+    @Override
+    public UserGroupInformation getRemoteUser() {
+        return user;
+    }
+
+    @Override
+    void doResponse(final @Nullable Throwable failure) {
+        if (failure == null) {
+            sent.complete(true);
+        } else {
+            sent.completeExceptionally(failure);
+        }
+    }
+}
