@@ -1,12 +1,18 @@
 package io.stowage.bench;
 
+import io.stowage.bench.load.Demand;
 import io.stowage.bench.load.DoorBenchmark;
+import io.stowage.bench.load.DurableBenchmark;
+import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.load.LoadBenchmark;
 import io.stowage.bench.load.LoadOptions;
 import io.stowage.bench.output.Report;
+import io.stowage.bench.placement.chart.DurableChart;
+import io.stowage.bench.placement.peer.PeerBuild;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,6 +23,10 @@ import picocli.CommandLine.Option;
         description = "A server over Aeron IPC with its journal on, against an echo of the same bytes, in turns.")
 final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int SECONDS = 30;
+    private static final int PEERS_SECONDS = 45;
+    private static final List<Demand> DEMANDS =
+            List.of(new Demand(1, 1), new Demand(8, 1), new Demand(1, 64), new Demand(8, 64));
+    private static final int WINDOW = 256;
     private static final int RATE = 50_000;
     private static final int CHUNKS = 1_000;
     private static final long GARBAGE_COMMANDS = 10_000_000;
@@ -35,7 +45,17 @@ final class LoadCommand extends BenchmarkCommand<Report> {
                     "Compare the ways to one server instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents a request.")
     private boolean door;
 
-    @Option(names = "--seconds", description = "Time of all measurements together (default: 30).")
+    @Option(
+            names = "--peers",
+            description =
+                    "Compare with the HDFS NameNode and Ozone's SCM instead: extents placed and forced to the disk a second, for 1 and 8"
+                            + " clients, with 1 and 64 extents a request.")
+    private boolean peers;
+
+    @Option(names = "--charts", paramLabel = "DIR", description = "With --peers: write a picture here, as SVG.")
+    private @Nullable Path charts;
+
+    @Option(names = "--seconds", description = "Time of all measurements together (default: 30; with --peers 45).")
     private @Nullable Integer seconds;
 
     @Option(names = "--chunks", description = "Size of the fleet (default: 1000).")
@@ -44,11 +64,8 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     @Option(names = "--rate", description = "Commands a second of the open loop (default: " + RATE + ").")
     private @Nullable Integer rate;
 
-    @Option(
-            names = "--window",
-            defaultValue = "256",
-            description = "Commands in flight of the pipelined load (default: ${DEFAULT-VALUE}).")
-    private int window;
+    @Option(names = "--window", description = "Commands in flight of the pipelined load (default: " + WINDOW + ").")
+    private @Nullable Integer window;
 
     @Option(
             names = "--garbage-commands",
@@ -61,7 +78,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
             names = "--idle",
             description =
                     "What both threads do when there is nothing to do: backoff, yield, spin, none (default: spin, with --quick"
-                            + " yield, with --door backoff). A round trip by yield comes in steps of that system call.")
+                            + " yield, with --door or --peers backoff). A round trip by yield comes in steps of that system call.")
     private @Nullable String idle;
 
     @Option(
@@ -76,6 +93,12 @@ final class LoadCommand extends BenchmarkCommand<Report> {
 
     @Override
     Report measure(final PrintStream progress) {
+        if (peers) {
+            return besidePeers(progress);
+        }
+        if (charts != null) {
+            throw new IllegalArgumentException("--charts goes with --peers; --histograms draws the latencies");
+        }
         if (!door) {
             return LoadBenchmark.run(options(), progress);
         }
@@ -86,17 +109,36 @@ final class LoadCommand extends BenchmarkCommand<Report> {
         return DoorBenchmark.run(options(), progress);
     }
 
+    private DurableReport besidePeers(final PrintStream progress) {
+        if (door || rate != null || window != null || garbageCommands != null || histograms != null) {
+            throw new IllegalArgumentException(
+                    "--door, --rate, --window, --garbage-commands and --histograms do not go with --peers; leave them out");
+        }
+        final LoadOptions options = options();
+        return DurableBenchmark.run(
+                new DurableBenchmark.Options(DEMANDS, options.seconds(), options.chunks(), options.idle(), directory),
+                () -> PeerBuild.classPath(progress),
+                progress);
+    }
+
+    @Override
+    void afterPrinting(final Report report) {
+        if (charts != null && report instanceof DurableReport durable) {
+            DurableChart.write(durable, charts);
+        }
+    }
+
     private LoadOptions options() {
-        final int secondsDefault = quick ? QUICK_SECONDS : SECONDS;
+        final int secondsDefault = quick ? QUICK_SECONDS : peers ? PEERS_SECONDS : SECONDS;
         final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
         final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
         final IdleStrategyKind idleDefault =
-                door ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
+                door || peers ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,
                 chunks == null ? chunksDefault : chunks,
                 rate == null ? RATE : rate,
-                window,
+                window == null ? WINDOW : window,
                 garbageCommands == null ? garbageDefault : garbageCommands,
                 idle == null ? idleDefault : IdleStrategyKind.of(idle),
                 directory,

@@ -116,6 +116,13 @@ class LoadSmokeTest {
     }
 
     @Test
+    void shouldRefuseOptionsThatThePeersWouldIgnoreOrNeed() {
+        assertThat(Program.run("bench", "load", "--peers", "--window", "8").err())
+                .contains("do not go with --peers");
+        assertThat(Program.run("bench", "load", "--charts", "here").err()).contains("--charts goes with --peers");
+    }
+
+    @Test
     void shouldRefuseOptionsThatTheDoorWouldIgnore() {
         final Program program = Program.run("bench", "load", "--door", "--rate", "10");
 

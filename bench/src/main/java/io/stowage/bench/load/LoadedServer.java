@@ -87,6 +87,12 @@ final class LoadedServer implements AutoCloseable {
                         .set(Key.TLS_KEY, String.valueOf(certificate.key())));
     }
 
+    /** A server with threads of its own that forces its journal before it answers. */
+    static LoadedServer durable(final Path directory, final Limits limits, final IdleStrategyKind idle) {
+        return new LoadedServer(
+                directory, limits, idle, false, context -> context.journal().syncLevel(SyncLevel.BATCH));
+    }
+
     String udpChannel() {
         return "aeron:udp?endpoint=" + server.endpoint();
     }

@@ -8,6 +8,7 @@
  * </pre>
  *
  * <p>{@link io.stowage.bench.load.DoorBenchmark} sends the same traffic by Aeron's IPC, its UDP and TLS to a server with its own threads.
+ * {@link io.stowage.bench.load.DurableBenchmark} sets a server that forces its journal beside the services of other systems.
  */
 @NullMarked
 package io.stowage.bench.load;

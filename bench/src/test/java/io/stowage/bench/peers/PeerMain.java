@@ -9,7 +9,7 @@ public final class PeerMain {
     /**
      * Prints what the arguments ask for.
      *
-     * @param args {@code list}, {@code time} or {@code fill} and their options.
+     * @param args {@code list}, {@code time}, {@code fill} or {@code serve} and their options.
      */
     public static void main(final String[] args) {
         final List<String> all = List.of(args);
@@ -18,6 +18,8 @@ public final class PeerMain {
                     {"peers": [
                       {"peer": "good", "version": "1.0", "considersCapacity": true, "promisedRacks": 3},
                       {"peer": "broken", "version": "1.0", "considersCapacity": false, "promisedRacks": 2}]}""");
+        } else if (args[0].equals("serve")) {
+            serve();
         } else if (after(all, "--peer").equals("broken")) {
             System.err.println("no such luck");
             System.exit(1);
@@ -32,6 +34,18 @@ public final class PeerMain {
                      "failures": 7, "meanUtilisation": 0.8, "maxUtilisation": 1.0, "maxOverMean": 1.25, "stddev": 0.1,
                      "minUtilisation": 0.6, "overfull": 0, "rackViolations": 3, "zoneSpread": 2.5,
                      "newChunkShare": 1.1, "failuresAfter": 0}""".formatted(after(all, "--refresh-every")));
+        }
+    }
+
+    /** Fails when two clients ask. */
+    private static void serve() {
+        for (String turn = IO.readln(); turn != null; turn = IO.readln()) {
+            if (turn.startsWith("2 ")) {
+                System.err.println("no such luck");
+                System.exit(1);
+            }
+            System.out.println("""
+                    {"extents": 3200, "elapsedNs": 500000000, "records": 9600, "syncs": 3200}""");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.stowage.bench.placement.chart;
 
 import java.awt.BasicStroke;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +21,20 @@ final class BarChart {
 
     private BarChart() {}
 
+    /** A bar in the colour of a policy. */
+    record Bar(String name, String policy, double value) {}
+
     static XYChart of(final String title, final String axis, final String format, final Map<String, Double> bars) {
+        return of(
+                title,
+                axis,
+                format,
+                bars.entrySet().stream()
+                        .map(each -> new Bar(each.getKey(), each.getKey(), each.getValue()))
+                        .toList());
+    }
+
+    static XYChart of(final String title, final String axis, final String format, final List<Bar> bars) {
         final XYChart chart = new XYChartBuilder()
                 .width(Look.WIDTH)
                 .height(FRAME_HEIGHT + BAR_HEIGHT * bars.size())
@@ -30,8 +42,7 @@ final class BarChart {
                 .xAxisTitle(axis)
                 .build();
         Look.apply(chart.getStyler());
-        final double max =
-                bars.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
+        final double max = bars.stream().mapToDouble(Bar::value).max().orElse(0);
         chart.getStyler().setPlotGridHorizontalLinesVisible(false);
         chart.getStyler().setYAxisTicksVisible(false);
         chart.getStyler().setXAxisMin(0.0);
@@ -39,16 +50,16 @@ final class BarChart {
         chart.getStyler().setYAxisMin(0.4);
         chart.getStyler().setYAxisMax(bars.size() + 0.6);
         chart.getStyler().setXAxisTickLabelsFormattingFunction(Look::number);
-        final List<String> policies = new ArrayList<>(bars.keySet());
-        bars.forEach((policy, value) -> {
-            final double y = bars.size() - policies.indexOf(policy);
-            final XYSeries bar = chart.addSeries(policy, new double[] {0, value}, new double[] {y, y});
-            bar.setLineColor(Look.color(policy));
-            bar.setLineStyle(new BasicStroke(BAR_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
-            bar.setMarker(SeriesMarkers.NONE);
-            final String figure = String.format(Locale.ROOT, format, value);
-            chart.addAnnotation(new Name(policy + ": " + figure, Look.color(policy), value, y));
-        });
+        double y = bars.size();
+        for (final Bar bar : bars) {
+            final XYSeries line = chart.addSeries(bar.name(), new double[] {0, bar.value()}, new double[] {y, y});
+            line.setLineColor(Look.color(bar.policy()));
+            line.setLineStyle(new BasicStroke(BAR_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
+            line.setMarker(SeriesMarkers.NONE);
+            final String figure = String.format(Locale.ROOT, format, bar.value());
+            chart.addAnnotation(new Name(bar.name() + ": " + figure, Look.color(bar.policy()), bar.value(), y));
+            y--;
+        }
         return chart;
     }
 }

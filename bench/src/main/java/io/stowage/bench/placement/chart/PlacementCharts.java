@@ -94,7 +94,7 @@ public final class PlacementCharts {
         return bars;
     }
 
-    private static void write(final IChart chart, final Path file) throws IOException {
+    static void write(final IChart chart, final Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             ChartEncoder.saveChart(chart, out, "svg");
         }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a program to its end and answers what it printed. */
 final class Child {
@@ -69,8 +71,9 @@ final class Child {
     }
 
     /** The last line that was printed, which mostly says why. */
-    private static String last(final Path out, final Path err) {
-        final String printed = (text(out) + text(err)).strip();
+    static String last(final Path... files) {
+        final String printed =
+                Stream.of(files).map(Child::text).collect(Collectors.joining()).strip();
         final String line = printed.substring(printed.lastIndexOf('\n') + 1);
         return line.substring(0, Math.min(line.length(), LAST_BYTES));
     }

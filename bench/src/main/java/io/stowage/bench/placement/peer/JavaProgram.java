@@ -54,8 +54,21 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         };
     }
 
+    /**
+     * Starts the program, which then waits for questions.
+     *
+     * @param errors file for its standard error.
+     */
+    public Dialogue start(final List<String> arguments, final Path errors) {
+        return new Dialogue(command(arguments), errors);
+    }
+
     /** Runs the program once. */
     <T> T run(final Class<T> type, final List<String> arguments) {
+        return figures(Child.run(SECONDS, command(arguments)), type);
+    }
+
+    private List<String> command(final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ForkArguments.taken());
@@ -64,11 +77,14 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         command.addAll(List.of("-cp", classPath));
         command.addAll(main);
         command.addAll(arguments);
-        final String printed = Child.run(SECONDS, command);
+        return command;
+    }
+
+    static <T> T figures(final String printed, final Class<T> type) {
         try {
             return MAPPER.readValue(printed, type);
         } catch (final JacksonException e) {
-            throw new BenchException(main.getFirst() + " printed something else than figures: " + printed, e);
+            throw new BenchException("the program printed something else than figures: " + printed, e);
         }
     }
 }

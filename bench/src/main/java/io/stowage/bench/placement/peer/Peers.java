@@ -27,7 +27,12 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     public static Peers of(final String classPath, final long seed) {
         final PeerList list =
                 new JavaProgram(classPath, List.of(), List.of(MAIN, "list")).run(PeerList.class, List.of());
-        return new Peers(new JavaProgram(classPath, List.of(), List.of(MAIN)), list.peers(), seed);
+        return new Peers(program(classPath), list.peers(), seed);
+    }
+
+    /** The program of {@code bench/peers}. */
+    public static JavaProgram program(final String classPath) {
+        return new JavaProgram(classPath, List.of(), List.of(MAIN));
     }
 
     /** The policies, to be timed. */

@@ -1,0 +1,37 @@
+package io.stowage.bench.journal;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** How often a disk takes a small write with its fdatasync: a client that waits for each gets no more answers than that. */
+public final class SyncFloor {
+    private static final int RECORD_BYTES = 128;
+    private static final long FILE_BYTES = 16 << 20;
+
+    private SyncFloor() {}
+
+    /**
+     * Measures for a slice of time.
+     *
+     * @param file that is made, and deleted again.
+     */
+    public static double perSecond(final Path file, final long sliceNs) {
+        final UnsafeBuffer record = new UnsafeBuffer(new byte[RECORD_BYTES]);
+        try (ForcedFile forced = new ForcedFile(file, FILE_BYTES)) {
+            final long startNs = System.nanoTime();
+            long syncs = 0;
+            long elapsedNs;
+            do {
+                forced.append(record, RECORD_BYTES);
+                forced.endBatch();
+                syncs++;
+                elapsedNs = System.nanoTime() - startNs;
+            } while (elapsedNs < sliceNs);
+            return syncs * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
+        } finally {
+            IoUtil.delete(file.toFile(), true);
+        }
+    }
+}

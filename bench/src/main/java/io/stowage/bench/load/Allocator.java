@@ -1,0 +1,14 @@
+package io.stowage.bench.load;
+
+/** A whole system that places extents of three replicas. It runs until it is closed. */
+interface Allocator extends AutoCloseable {
+    /**
+     * Has it asked for a slice of time.
+     *
+     * @throws io.stowage.bench.BenchException if it refused, named a node twice, or has stopped.
+     */
+    Turn take(Demand demand, long sliceNs);
+
+    @Override
+    void close();
+}

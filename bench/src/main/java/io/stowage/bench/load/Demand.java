@@ -1,0 +1,14 @@
+package io.stowage.bench.load;
+
+/**
+ * Who asks for how much.
+ *
+ * @param clients each of which waits for its answer before it asks again.
+ * @param extents of a request.
+ */
+public record Demand(int clients, int extents) {
+    /** For people. */
+    public String text() {
+        return clients + (clients == 1 ? " client, " : " clients, ") + extents + " a request";
+    }
+}

@@ -1,0 +1,162 @@
+package io.stowage.bench.load;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.RunDirectory;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.journal.SyncFloor;
+import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
+import io.stowage.bench.placement.cluster.Cluster;
+import io.stowage.bench.placement.cluster.ClusterFile;
+import io.stowage.server.IdleStrategyKind;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extents placed and durable a second: our server and the services of other systems, each with its log on the same disk. All stay up for the whole run,
+ * and take turns. A peer that fails is noted and left out; if ours fails, the run does.
+ */
+public final class DurableBenchmark implements AutoCloseable {
+    private static final String OURS = "stowage";
+
+    /** Ozone's storage container manager leaves the record of a block to another service. */
+    private static final List<Peer> PEERS = List.of(new Peer("hdfs-namenode", true), new Peer("ozone-scm", false));
+
+    /** A peer's turns are so many times as long while it warms up: it has far more code to compile. */
+    private static final int PEER_WARM_UP = 2;
+
+    private static final long MAX_SLICE_NS = TimeUnit.MILLISECONDS.toNanos(800);
+    private static final int MIN_ROUNDS = 3;
+
+    private final Options options;
+    private final Path directory;
+    private final PrintStream progress;
+    private final List<Entrant> entrants = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * How to compare.
+     *
+     * @param seconds   of all turns together; the warm-up comes on top, and takes longer.
+     * @param chunks    and as many data nodes.
+     * @param idle      of our server and of its clients' thread.
+     * @param directory on the disk that gets the logs; null: that of temporary files.
+     */
+    public record Options(
+            List<Demand> demands,
+            int seconds,
+            int chunks,
+            IdleStrategyKind idle,
+            @Nullable Path directory) {}
+
+    /** A service, as {@code bench/peers} names it. */
+    private record Peer(String name, boolean isDurable) {}
+
+    private DurableBenchmark(final Options options, final Path directory, final PrintStream progress) {
+        this.options = options;
+        this.directory = directory;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs it, and leaves nothing behind.
+     *
+     * @param peers gives the class path of {@code bench/peers}, or throws a {@link BenchException} that says why not.
+     */
+    public static DurableReport run(final Options options, final Supplier<String> peers, final PrintStream progress) {
+        final FleetShape shape = new FleetShape(options.chunks());
+        try (RunDirectory directory = new RunDirectory(options.directory());
+                DurableBenchmark benchmark = new DurableBenchmark(options, directory.path(), progress)) {
+            final Machine machine = Machine.now();
+            benchmark.start(shape, peers);
+            return benchmark.measure(machine);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void start(final FleetShape shape, final Supplier<String> peers) {
+        // First, for their build and their start may take longer than our sessions may be silent.
+        try {
+            final String classPath = peers.get();
+            final Path cluster = directory.resolve("cluster.tsv");
+            ClusterFile.write(Cluster.generate(shape.chunks(), 0), cluster);
+            for (final Peer peer : PEERS) {
+                progress.println("bench: starting " + peer.name());
+                final Path home = directory.resolve(peer.name());
+                entrants.add(new Entrant(
+                        peer.name(), peer.isDurable(), new PeerAllocator(classPath, peer.name(), cluster, home)));
+            }
+            List.copyOf(entrants)
+                    .forEach(peer -> attempt(peer, options.demands().getFirst(), 0));
+        } catch (final BenchException e) {
+            notes.add("the peers are left out: " + e.getMessage());
+        }
+        progress.println("bench: making " + shape.chunks() + " chunks");
+        final int clients =
+                options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
+        entrants.addFirst(
+                new Entrant(OURS, true, new OwnAllocator(directory.resolve(OURS), shape, clients, options.idle())));
+    }
+
+    private DurableReport measure(final Machine machine) throws IOException {
+        final long allNs = TimeUnit.SECONDS.toNanos(options.seconds());
+        final long slicesPerRound = 1 + (1L + PEERS.size()) * options.demands().size();
+        final int rounds = (int) Math.max(MIN_ROUNDS, Math.ceilDiv(allNs, slicesPerRound * MAX_SLICE_NS));
+        final long sliceNs = allNs / (rounds * slicesPerRound);
+        for (int round = 1; round <= rounds; round++) {
+            progress.println("bench: warming up, round " + round + " of " + rounds);
+            round(sliceNs, PEER_WARM_UP * sliceNs);
+        }
+        entrants.forEach(Entrant::forget);
+        final double[] floor = new double[rounds];
+        for (int round = 1; round <= rounds; round++) {
+            progress.println("bench: round " + round + " of " + rounds);
+            floor[round - 1] = SyncFloor.perSecond(directory.resolve("floor"), sliceNs);
+            round(sliceNs, sliceNs);
+        }
+        final List<DurableReport.Figures> figures = new ArrayList<>();
+        for (final Demand demand : options.demands()) {
+            entrants.forEach(each -> figures.add(each.figures(demand, entrants.getFirst())));
+        }
+        final DurableReport.Setup setup = new DurableReport.Setup(
+                options.idle().toString(),
+                options.chunks(),
+                rounds,
+                TimeUnit.NANOSECONDS.toMillis(sliceNs),
+                Files.getFileStore(directory).type(),
+                Machine.now().loadAverage());
+        return new DurableReport(figures, Numbers.median(floor), notes, setup, machine);
+    }
+
+    private void round(final long ownNs, final long peerNs) {
+        for (final Demand demand : options.demands()) {
+            entrants.getFirst().takeTurn(demand, ownNs);
+            List.copyOf(entrants.subList(1, entrants.size())).forEach(peer -> attempt(peer, demand, peerNs));
+        }
+    }
+
+    private void attempt(final Entrant peer, final Demand demand, final long sliceNs) {
+        try {
+            peer.takeTurn(demand, sliceNs);
+        } catch (final BenchException e) {
+            notes.add(peer.name() + " is left out: " + e.getMessage());
+            entrants.remove(peer);
+            peer.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(entrants);
+    }
+}

@@ -1,0 +1,72 @@
+package io.stowage.bench.load;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.output.Numbers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** One system of the {@link DurableBenchmark}: what it showed, round by round. */
+final class Entrant implements AutoCloseable {
+    private final String name;
+    private final boolean isDurable;
+    private final Allocator allocator;
+    private final Map<Demand, List<Turn>> turns = new HashMap<>();
+
+    /** Of one that is said to be durable, each turn is checked for it. */
+    Entrant(final String name, final boolean isDurable, final Allocator allocator) {
+        this.name = name;
+        this.isDurable = isDurable;
+        this.allocator = allocator;
+    }
+
+    String name() {
+        return name;
+    }
+
+    void takeTurn(final Demand demand, final long sliceNs) {
+        final Turn turn = allocator.take(demand, sliceNs);
+        if (isDurable && !turn.isDurable(demand)) {
+            throw new BenchException(name + " answered for " + turn.extents() + " extents (" + demand.text() + ") with "
+                    + turn.records() + " records and " + turn.syncs() + " syncs of its log, which is not durable");
+        }
+        turns(demand).add(turn);
+    }
+
+    /** What was seen so far was warm-up. */
+    void forget() {
+        turns.clear();
+    }
+
+    /** Ours is set against this one round by round, for each round has its own noise. */
+    DurableReport.Figures figures(final Demand demand, final Entrant ours) {
+        final List<Turn> all = turns(demand);
+        final double[] rates = all.stream().mapToDouble(Turn::extentsPerSecond).toArray();
+        final double[] ratios = IntStream.range(0, rates.length)
+                .mapToDouble(round -> ours.turns(demand).get(round).extentsPerSecond() / rates[round])
+                .toArray();
+        return new DurableReport.Figures(
+                name,
+                isDurable,
+                demand,
+                Numbers.median(rates),
+                Arrays.stream(rates).min().orElseThrow(),
+                Arrays.stream(rates).max().orElseThrow(),
+                Numbers.median(ratios),
+                all.stream().mapToLong(Turn::extents).sum(),
+                all.stream().mapToLong(Turn::records).sum(),
+                all.stream().mapToLong(Turn::syncs).sum());
+    }
+
+    private List<Turn> turns(final Demand demand) {
+        return turns.computeIfAbsent(demand, _ -> new ArrayList<>());
+    }
+
+    @Override
+    public void close() {
+        allocator.close();
+    }
+}

@@ -1,0 +1,112 @@
+package io.stowage.bench.load;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.fleet.Grants;
+import io.stowage.client.StowageClient;
+import io.stowage.client.frame.FrameHandler;
+import io.stowage.codecs.CommandReplyDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An extent manager with at most one request under way, which looks at every location that it gets. It never blocks, so one thread drives many. Unlike
+ * {@link Traffic} it gives nothing back: that would take every other sync.
+ */
+final class WaitingClient {
+    /** So small that the cluster does not fill up. The peers' blocks have this size too. */
+    private static final long EXTENT_BYTES = 1 << 20;
+
+    private static final int MAX_EXTENTS = 1 << 10;
+    private static final int BUFFER_LENGTH = 256;
+
+    private final StowageClient session;
+    private final Frames frames;
+    private final int em;
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
+    private final Grants grants = new Grants(MAX_EXTENTS);
+    private final FrameHandler handler = this::onFrame;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ReserveForAllocationReplyDecoder reply = new ReserveForAllocationReplyDecoder();
+    private int unsentLength;
+    private int awaitedExtents;
+
+    /** Kept for after the poll: Aeron swallows what a handler throws. */
+    private @Nullable String fault;
+
+    WaitingClient(final StowageClient session, final Frames frames, final int em) {
+        this.session = session;
+        this.frames = frames;
+        this.em = em;
+    }
+
+    boolean isWaiting() {
+        return awaitedExtents > 0;
+    }
+
+    void ask(final int extents) {
+        awaitedExtents = extents;
+        unsentLength = frames.reserve(buffer, em, extents, EXTENT_BYTES);
+        offer();
+    }
+
+    /** Returns how much was done. */
+    int poll() {
+        offer();
+        if (session.state() != StowageClient.State.OPEN) {
+            throw new BenchException("the session of a client ended: " + session.lossText());
+        }
+        final int work = session.poll(handler);
+        if (fault != null) {
+            throw new BenchException(fault);
+        }
+        return work;
+    }
+
+    private void offer() {
+        if (unsentLength > 0 && session.offer(buffer, 0, unsentLength) > 0) {
+            unsentLength = 0;
+        }
+    }
+
+    private boolean onFrame(final DirectBuffer frame, final int offset, final int length) {
+        final int template = header.wrap(frame, offset).templateId();
+        if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+            fault = take(reply.wrapAndApplyHeader(frame, offset, header));
+        } else if (template == CommandReplyDecoder.TEMPLATE_ID) {
+            fault = refusal(new CommandReplyDecoder()
+                    .wrapAndApplyHeader(frame, offset, header)
+                    .header());
+        }
+        return true;
+    }
+
+    /** Returns what is wrong with a reply, if anything. */
+    private @Nullable String take(final ReserveForAllocationReplyDecoder reserved) {
+        if (reserved.header().result() != ResultCode.OK
+                || !grants.add(reserved)
+                || grants.extents() != awaitedExtents) {
+            return refusal(reserved.header());
+        }
+        for (; awaitedExtents > 0; awaitedExtents--) {
+            final int first = grants.takeSegment();
+            final int second = grants.takeSegment();
+            final int third = grants.takeSegment();
+            // Each chunk of the fleet has a node of its own.
+            if (first == second || first == third || second == third) {
+                return "an extent was placed on the chunks " + first + ", " + second + " and " + third;
+            }
+        }
+        return null;
+    }
+
+    private String refusal(final ReplyHeaderDecoder answer) {
+        return "of " + awaitedExtents + " extents " + grants.extents() + " were granted (" + answer.result() + " / "
+                + answer.reason() + "); the benchmark needs them all";
+    }
+}

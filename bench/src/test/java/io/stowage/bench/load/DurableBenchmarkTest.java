@@ -1,0 +1,97 @@
+package io.stowage.bench.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.load.DurableReport.Figures;
+import io.stowage.bench.placement.chart.DurableChart;
+import io.stowage.server.IdleStrategyKind;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Our server is real; the peer is the program beside these tests, which prints canned figures. How fast anything is, is not looked at. */
+class DurableBenchmarkTest {
+    private static final Demand ONE = new Demand(1, 1);
+    private static final Demand MANY = new Demand(8, 64);
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void shouldSetOursBesideThePeerAndTheDisk(@TempDir final Path charts) {
+        final DurableReport report = run(ONE, MANY);
+
+        assertThat(report.notes()).isEmpty();
+        assertThat(report.floorSyncsPerSecond()).isPositive();
+        assertThat(report.figures())
+                .extracting(each -> each.system() + " " + each.demand().clients())
+                .containsExactly(
+                        "stowage 1", "hdfs-namenode 1", "ozone-scm 1", "stowage 8", "hdfs-namenode 8", "ozone-scm 8");
+        final Figures alone = report.figures().getFirst();
+        assertThat(alone.syncs()).as("a sync for each answer").isGreaterThanOrEqualTo(alone.extents());
+        final Figures ours = report.figures().get(3);
+        final Figures peer = report.figures().get(4);
+        assertThat(ours.extents()).isGreaterThanOrEqualTo(3 * 8 * 64).isGreaterThan(ours.records());
+        assertThat(peer.extentsPerSecond()).isEqualTo(6_400);
+        assertThat(peer.extents()).as("three rounds, without the warm-up").isEqualTo(3 * 3_200);
+        assertThat(peer.oursOverThis()).isEqualTo(ours.extentsPerSecond() / 6_400);
+        assertThat(report.text()).containsPattern("hdfs-namenode +8 +64 +6,400").contains("ozone-scm (not durable)");
+        assertThat(directory).isEmptyDirectory();
+
+        DurableChart.write(report, charts);
+        assertThat(charts.resolve("load-peers.svg")).content().contains("64 a request: 6,400");
+    }
+
+    @Test
+    void shouldNameAPeerThatEndsAndLeaveItOut() {
+        final DurableReport report = run(ONE, new Demand(2, 1));
+
+        assertThat(report.figures()).extracting(Figures::system).containsExactly("stowage", "stowage");
+        assertThat(report.notes())
+                .containsExactly(
+                        "hdfs-namenode is left out: it ended with status 1: no such luck",
+                        "ozone-scm is left out: it ended with status 1: no such luck");
+    }
+
+    @Test
+    void shouldFailWhereOursRefuses() {
+        try (Allocator ours = new OwnAllocator(directory, new FleetShape(20), 1, IdleStrategyKind.BACKOFF)) {
+            assertThatThrownBy(() -> ours.take(new Demand(1, 1_000_000), 0))
+                    .isInstanceOf(BenchException.class)
+                    .hasMessageContaining("of 1000000 extents 0 were granted");
+        }
+    }
+
+    @Test
+    void shouldRefuseAnswersThatTheLogCannotHaveHeld() {
+        assertThat(new Turn(1_024, 1, 16, 2).isDurable(MANY)).isTrue();
+        assertThat(new Turn(1_024, 1, 15, 2).isDurable(MANY)).isFalse();
+        assertThat(new Turn(0, 1, 0, 0).isDurable(MANY)).isFalse();
+
+        final Entrant hasty = new Entrant("hasty", true, new Allocator() {
+            @Override
+            public Turn take(final Demand demand, final long sliceNs) {
+                return new Turn(1_024, 1, 16, 1);
+            }
+
+            @Override
+            public void close() {}
+        });
+        assertThatThrownBy(() -> hasty.takeTurn(MANY, 1))
+                .isInstanceOf(BenchException.class)
+                .hasMessageContaining("1 syncs of its log, which is not durable");
+    }
+
+    private DurableReport run(final Demand... demands) {
+        return DurableBenchmark.run(
+                new DurableBenchmark.Options(List.of(demands), 0, 20, IdleStrategyKind.BACKOFF, directory),
+                () -> System.getProperty("java.class.path"),
+                new PrintStream(OutputStream.nullOutputStream()));
+    }
+}
