@@ -10,6 +10,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         description = "Measures, and each measurement has its floor in the same run.",
         subcommands = {
+            PeersCommand.class,
             MicroCommand.class,
             LoadCommand.class,
             SpaceCommand.class,
@@ -36,6 +37,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
+                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
     }
 }

@@ -33,6 +33,12 @@ public final class RecoverBenchmark {
         return new RecoverReport(extentManagers, results);
     }
 
+    /** Runs the first scenario alone, in which a rack is lost, and not with very many extent managers. */
+    public static Result lostRack(final boolean isQuick, final int seeds, final int extentManagers) {
+        final Scenario first = Scenario.ALL.getFirst();
+        return run(isQuick ? first.inSmall() : first, true, seeds, extentManagers);
+    }
+
     private static Result run(
             final Scenario scenario, final boolean isQuick, final int seeds, final int extentManagers) {
         final Loss loss = Loss.of(scenario, LOSS_SEED);

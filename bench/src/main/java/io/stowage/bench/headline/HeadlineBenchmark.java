@@ -1,0 +1,175 @@
+package io.stowage.bench.headline;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.RunDirectory;
+import io.stowage.bench.headline.HeadlineReport.Row;
+import io.stowage.bench.load.Demand;
+import io.stowage.bench.load.DurableBenchmark;
+import io.stowage.bench.load.DurableReport;
+import io.stowage.bench.micro.ForkArguments;
+import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
+import io.stowage.bench.placement.cluster.ClusterFiles;
+import io.stowage.bench.placement.figure.Timing;
+import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.OwnMain;
+import io.stowage.bench.placement.peer.Contestant;
+import io.stowage.bench.placement.peer.JavaProgram;
+import io.stowage.bench.placement.peer.Peers;
+import io.stowage.bench.recover.RecoverBenchmark;
+import io.stowage.server.IdleStrategyKind;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the three rows with the parts of their own benchmarks. */
+public final class HeadlineBenchmark {
+    /** What each system does if it is not told otherwise. */
+    private static final List<String> POLICIES = List.of("hdfs-default", "ozone-rack-aware");
+
+    private static final int CLIENTS = 8;
+    private static final int EXTENT_MANAGERS = 64;
+    private static final long SEED = 5707;
+
+    private final Size size;
+    private final Supplier<String> peers;
+    private final PrintStream progress;
+    private final List<String> notes = new ArrayList<>();
+
+    /** How much is measured. */
+    public enum Size {
+        /** For figures. */
+        FULL(10_000, 20_000, 5, 1_000, 36, 3),
+        /** To show that everything runs. */
+        QUICK(100, 640, 3, 100, 1, 1);
+
+        private final int choiceChunks;
+        private final int decisions;
+        private final int batches;
+        private final int durableChunks;
+        private final int durableSeconds;
+        private final int rebuilds;
+
+        Size(
+                final int choiceChunks,
+                final int decisions,
+                final int batches,
+                final int durableChunks,
+                final int durableSeconds,
+                final int rebuilds) {
+            this.choiceChunks = choiceChunks;
+            this.decisions = decisions;
+            this.batches = batches;
+            this.durableChunks = durableChunks;
+            this.durableSeconds = durableSeconds;
+            this.rebuilds = rebuilds;
+        }
+    }
+
+    private HeadlineBenchmark(final Size size, final Supplier<String> peers, final PrintStream progress) {
+        this.size = size;
+        this.peers = peers;
+        this.progress = progress;
+    }
+
+    /**
+     * Runs it, and leaves nothing behind.
+     *
+     * @param directory on the disk that gets the logs; null: that of temporary files.
+     * @param peers     gives the class path of {@code bench/peers}, or throws a {@link BenchException} that says why not.
+     */
+    public static HeadlineReport run(
+            final Size size, final @Nullable Path directory, final Supplier<String> peers, final PrintStream progress) {
+        return new HeadlineBenchmark(size, peers, progress).run(directory);
+    }
+
+    private HeadlineReport run(final @Nullable Path directory) {
+        final Machine machine = Machine.now();
+        final Row choice;
+        try (RunDirectory files = new RunDirectory(directory)) {
+            choice = choice(ClusterFiles.write(size.choiceChunks, SEED, files.path()));
+        }
+        final List<Demand> demands = List.of(new Demand(CLIENTS, 1), new Demand(CLIENTS, 64));
+        final DurableReport durable = DurableBenchmark.run(
+                new DurableBenchmark.Options(
+                        demands, size.durableSeconds, size.durableChunks, IdleStrategyKind.BACKOFF, directory),
+                peers,
+                progress);
+        notes.addAll(durable.notes());
+        durable.figures().stream()
+                .filter(each -> !each.durable())
+                .forEach(each ->
+                        notes.add(each.system() + " records no blocks, so its extents a second are not durable"));
+        final List<Row> rows = List.of(choice, durable(durable), rebuild());
+        return new HeadlineReport(
+                rows, durable.floorSyncsPerSecond(), notes.stream().distinct().toList(), machine);
+    }
+
+    private Row choice(final ClusterFiles files) {
+        final Row row = new Row(
+                Numbers.format("ns to choose 3 replicas among %,d chunks", size.choiceChunks),
+                0,
+                new LinkedHashMap<>());
+        final JavaProgram ours = new JavaProgram(
+                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(OwnMain.class.getName()));
+        time(ours.contestant(Ask.SINGLE), files, row);
+        time(ours.contestant(Ask.BATCHED), files, row);
+        for (final Contestant peer : policies()) {
+            try {
+                time(peer, files, row);
+            } catch (final BenchException e) {
+                notes.add(peer.name() + " is left out: " + e.getMessage());
+            }
+        }
+        return row;
+    }
+
+    private List<Contestant> policies() {
+        try {
+            final JavaProgram program = Peers.program(peers.get());
+            return POLICIES.stream()
+                    .map(policy -> program.contestant(policy, "time"))
+                    .toList();
+        } catch (final BenchException e) {
+            notes.add("the peers are left out: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private void time(final Contestant contestant, final ClusterFiles files, final Row row) {
+        progress.println("bench: timing " + contestant.name());
+        final Timing timing = contestant.time(files, 0, size.decisions, size.batches);
+        if (timing.failures() > 0) {
+            throw new BenchException(
+                    contestant.name() + " refused " + timing.failures() + " of " + timing.decisions() + " decisions");
+        }
+        add(row, contestant.name(), timing.cpuNsPerDecision());
+    }
+
+    private static Row durable(final DurableReport report) {
+        final Row row =
+                new Row("extents placed and durable a second, " + CLIENTS + " clients", 0, new LinkedHashMap<>());
+        report.figures().forEach(each -> add(row, each.system(), each.extentsPerSecond()));
+        return row;
+    }
+
+    private Row rebuild() {
+        progress.println("bench: losing a rack");
+        final Row row = new Row("time to rebuild a lost rack / shortest possible", 2, new LinkedHashMap<>());
+        RecoverBenchmark.lostRack(size == Size.QUICK, size.rebuilds, EXTENT_MANAGERS)
+                .time()
+                .forEach((system, time) -> add(row, system, time));
+        return row;
+    }
+
+    /** A name such as {@code hdfs-default} begins with its system. */
+    private static void add(final Row row, final String name, final double figure) {
+        row.figures()
+                .computeIfAbsent(name.split("-", 2)[0], _ -> new ArrayList<>())
+                .add(figure);
+    }
+}

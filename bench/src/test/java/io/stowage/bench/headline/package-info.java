@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package io.stowage.bench.headline;
+
+import org.jspecify.annotations.NullMarked;
