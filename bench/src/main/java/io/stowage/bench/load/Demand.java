@@ -9,6 +9,6 @@ package io.stowage.bench.load;
 public record Demand(int clients, int extents) {
     /** For people. */
     public String text() {
-        return clients + (clients == 1 ? " client, " : " clients, ") + extents + " a request";
+        return clients + (clients == 1 ? " client x " : " clients x ") + extents;
     }
 }

@@ -16,7 +16,8 @@ final class PeerAllocator implements Allocator {
     private boolean wasAsked;
 
     PeerAllocator(final String classPath, final String peer, final Path cluster, final Path directory) {
-        dialogue = Peers.program(classPath)
+        // It is killed in the end, and so cannot delete what its libraries unpack.
+        dialogue = Peers.program(classPath, "-Djava.io.tmpdir=" + directory.getParent())
                 .start(
                         List.of(
                                 "serve",

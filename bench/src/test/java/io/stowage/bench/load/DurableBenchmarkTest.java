@@ -45,7 +45,7 @@ class DurableBenchmarkTest {
         assertThat(directory).isEmptyDirectory();
 
         DurableChart.write(report, charts);
-        assertThat(charts.resolve("load-peers.svg")).content().contains("64 a request: 6,400");
+        assertThat(charts.resolve("load-peers.svg")).content().contains("8 clients x 64: 6,400");
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class DurableChart {
                         report.setup().chunks()),
                 String.format(
                         Locale.ROOT,
-                        "extents a second; the disk takes %,.0f fdatasyncs a second",
+                        "extents a second, by clients x extents a request; the disk takes %,.0f fdatasyncs a second",
                         report.floorSyncsPerSecond()),
                 "%,.0f",
                 bars);

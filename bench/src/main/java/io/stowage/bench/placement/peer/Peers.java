@@ -31,8 +31,8 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /** The program of {@code bench/peers}. */
-    public static JavaProgram program(final String classPath) {
-        return new JavaProgram(classPath, List.of(), List.of(MAIN));
+    public static JavaProgram program(final String classPath, final String... jvmOptions) {
+        return new JavaProgram(classPath, List.of(jvmOptions), List.of(MAIN));
     }
 
     /** The policies, to be timed. */
