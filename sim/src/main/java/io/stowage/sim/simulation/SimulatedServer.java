@@ -426,21 +426,21 @@ final class SimulatedServer implements AutoCloseable {
                 || templateId == ReserveForRepositionDecoder.TEMPLATE_ID;
     }
 
-    /** Reservations, reports and deltas change no state of a chunk; a keepalive only where its answer says so. */
+    /** Reservations, reports and deltas change no state of a chunk; nor does a keepalive of one that was ready and still is. */
     private void forgetChunksAfter(final byte[] frame, final byte[] answer) {
         final int templateId = templateId(frame);
         final boolean isAboutSpace =
                 templateId >= EmHeartbeatDecoder.TEMPLATE_ID && templateId <= RemoveExtentsDecoder.TEMPLATE_ID;
-        if (!isAboutSpace && !(templateId == KeepAliveDecoder.TEMPLATE_ID && isReadyAsBefore(frame, answer))) {
+        if (!isAboutSpace && !(templateId == KeepAliveDecoder.TEMPLATE_ID && staysReady(frame, answer))) {
             chunks = Map.of();
         }
     }
 
-    private boolean isReadyAsBefore(final byte[] frame, final byte[] answer) {
+    private boolean staysReady(final byte[] frame, final byte[] answer) {
         final KeepAliveDecoder keepAlive =
                 new KeepAliveDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
         final EngineView.ChunkRow before = chunks.get((int) keepAlive.chunk());
-        return before != null && before.ready() == Replied.saysReady(answer);
+        return before != null && before.ready() && Replied.saysReady(answer);
     }
 
     private void append(final long sessionId, final byte[] frame) {

@@ -35,7 +35,16 @@ final class SourceCheck {
         };
         if (!isRight) {
             throw new InvariantBroken(
-                    "sources", result + " " + reason + " with sources that are " + others + ": " + wanted);
+                    "sources",
+                    "%s %s, reading %s, to %s from a chunk that is %s, with sources that are %s: %s"
+                            .formatted(
+                                    result,
+                                    reason,
+                                    ranked,
+                                    recovers ? "recover" : "move",
+                                    health(replaced, chunks),
+                                    others,
+                                    wanted));
         }
     }
 

@@ -34,6 +34,13 @@ class SimulationTest {
         assertThat(result.grants()).isGreaterThan(200);
     }
 
+    /** Such a chunk is not ready before or after, and yet can be read again. */
+    @Test
+    @Tag("slow")
+    void shouldSeeThatASilentChunkUnderRemovalIsBack() {
+        assertThat(Simulation.run(SimulationOptions.of(43, STEPS)).violations()).isEmpty();
+    }
+
     @Test
     void shouldKeepAllLawsWithAFreshSeed() {
         // given

@@ -2,6 +2,7 @@ package io.stowage.bench.peers;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +41,12 @@ final class ScmService implements Service {
     private final StorageContainerManager manager;
 
     ScmService(final Cluster cluster, final Path directory) throws IOException, InterruptedException {
+        if (!NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .allMatch(InetAddress::isLoopbackAddress)) {
+            throw new PeerException(
+                    "Ozone listens on all addresses, so it runs only in a network of its own; allow 'unshare -rn ip link'");
+        }
         final OzoneConfiguration configuration = configuration(directory);
         if (!StorageContainerManager.scmInit(configuration, null)) {
             throw new PeerException("Ozone could not format " + directory);
@@ -49,18 +56,11 @@ final class ScmService implements Service {
         } catch (final AuthenticationException e) {
             throw new PeerException("Ozone could not log in: " + e.getMessage(), e);
         }
-        // The log alone: the rest would serve nobody, and listen on all addresses.
+        // The log alone: the rest would serve nobody.
         manager.getScmHAManager().getRatisServer().start();
         while (!manager.getScmContext().isLeaderReady()) {
             Thread.sleep(POLL_MS);
         }
-        // Ozone has no setting that keeps the port of Ratis to loopback, and a single member needs none.
-        manager.getScmHAManager()
-                .getRatisServer()
-                .getDivision()
-                .getRaftServer()
-                .getServerRpc()
-                .close();
         register(cluster);
         MadeUpHosts.requireRacks(cluster, manager.getClusterMap().getNumOfNodes(RACK_LEVEL));
         manager.exitSafeMode();

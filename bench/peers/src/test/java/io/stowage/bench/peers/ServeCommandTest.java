@@ -23,6 +23,12 @@ final class ServeCommandTest {
     void shouldAnswerEachLineAndEndWithItsInput() throws IOException, InterruptedException {
         final Path errors = folder.resolve("errors");
         final Process process = new ProcessBuilder(
+                        "unshare",
+                        "-rn",
+                        "sh",
+                        "-c",
+                        "ip link set lo up && exec \"$@\"",
+                        "sh",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",

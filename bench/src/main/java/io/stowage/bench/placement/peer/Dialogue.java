@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -13,6 +14,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A program that stays, and answers each line with a line of JSON. It ends with its input, so it does not outlive this process. */
 public final class Dialogue implements AutoCloseable {
+    /** Becomes the program, in a network of its own where the system allows one: Ozone cannot be kept to loopback otherwise. */
+    private static final String OFF_THE_NETWORK = """
+            if unshare -rn ip link set lo up 2>/dev/null; then
+              exec unshare -rn sh -c 'ip link set lo up && exec "$@"' sh "$@"
+            fi
+            exec "$@"
+            """;
+
     private final Path errors;
     private final Process process;
     private final PrintWriter questions;
@@ -20,8 +29,10 @@ public final class Dialogue implements AutoCloseable {
 
     Dialogue(final List<String> command, final Path errors) {
         this.errors = errors;
+        final List<String> all = new ArrayList<>(List.of("sh", "-c", OFF_THE_NETWORK, "sh"));
+        all.addAll(command);
         try {
-            process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+            process = new ProcessBuilder(all).redirectError(errors.toFile()).start();
         } catch (final IOException e) {
             throw new BenchException("its process cannot be started: " + e.getMessage(), e);
         }
