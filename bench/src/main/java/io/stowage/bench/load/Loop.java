@@ -2,7 +2,7 @@ package io.stowage.bench.load;
 
 import org.HdrHistogram.Histogram;
 
-/** A way to load a server. Every loop leaves nothing in flight. */
+/** A way to load a server. Every loop has a reservation answered, however late its thread is, and leaves nothing in flight. */
 @FunctionalInterface
 public interface Loop {
     /** Loads for a slice of time. */
@@ -14,7 +14,7 @@ public interface Loop {
         final long startNs = System.nanoTime();
         final long answeredBefore = traffic.received();
         long nowNs = startNs;
-        while (nowNs - startNs < durationNs) {
+        while (nowNs - startNs < durationNs || latencies.getTotalCount() == 0) {
             final long sentNs = System.nanoTime();
             traffic.send();
             traffic.drain();
@@ -31,8 +31,9 @@ public interface Loop {
         return (traffic, durationNs) -> {
             final long startNs = System.nanoTime();
             final long answeredBefore = traffic.received();
+            final long grantedBefore = traffic.grantedExtents();
             long nowNs = startNs;
-            while (nowNs - startNs < durationNs) {
+            while (nowNs - startNs < durationNs || traffic.grantedExtents() == grantedBefore) {
                 fill(traffic, window);
                 nowNs = System.nanoTime();
             }

@@ -41,6 +41,19 @@ class RateLoopTest {
         assertThat(link.mostInFlight()).isEqualTo(8);
     }
 
+    /** A thread may get no processor for all of its turn. */
+    @Test
+    void shouldMeasureAReservationHoweverShortTheTurn() {
+        final Traffic traffic = traffic(new StallingLink(0));
+
+        for (int turn = 0; turn < 3; turn++) {
+            assertThat(Loop.roundTrips(traffic, 0).percentileNs(50)).isPositive();
+            final long granted = traffic.grantedExtents();
+            Loop.pipeline(1).run(traffic, 0);
+            assertThat(traffic.grantedExtents()).isGreaterThan(granted);
+        }
+    }
+
     private static Traffic traffic(final Link link) {
         final Frames frames =
                 new Frames(new CommandIdentity(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM, 1).cluster(1, 2));
