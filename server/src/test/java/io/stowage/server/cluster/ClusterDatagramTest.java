@@ -1,7 +1,11 @@
 package io.stowage.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
+import io.stowage.client.StowageException;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyDecoder;
@@ -12,6 +16,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +69,39 @@ class ClusterDatagramTest {
             final List<ServerSummary> summaries =
                     IntStream.range(0, MEMBERS).mapToObj(cluster::stop).toList();
             new JournalsOfMembers(directory, summaries).assertTheSame(CHUNKS);
+        }
+    }
+
+    /** Its door would number their sessions below those of the leaders since, and have them fenced once it leads again. */
+    @Test
+    void shouldGiveChunksNoSessionAtAMemberThatHasHandedOver() {
+        final byte[] secret = Objects.requireNonNull(secrets.of(Role.CHUNK));
+        try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll();
+                DatagramChunks chunks = new DatagramChunks()) {
+            // given
+            chunks.add(cluster.datagramChannel(), secret);
+            chunks.awaitAcks();
+            final ClusterMember former = cluster.awaitLeader();
+            final MemberEndpoints members = cluster.context(former.memberId()).members();
+
+            // when
+            try (RawClusterClient operator = cluster.client().open(TestCluster.CLUSTER)) {
+                operator.send(operator.frames.handOver(former.memberId()));
+                final int next = cluster.awaitLeaderOtherThan(former.memberId()).memberId();
+                cluster.await(() -> former.leaderMember() == next, "it does not follow");
+            }
+
+            // then
+            final SessionContext atFormer = new SessionContext()
+                    .channel("datagram:localhost:" + members.datagramPort(former.memberId()))
+                    .role(Role.CHUNK)
+                    .incarnation(1)
+                    .secret(secret)
+                    .connectTimeoutNs(TimeUnit.SECONDS.toNanos(2));
+            assertThatExceptionOfType(StowageException.class)
+                    .isThrownBy(() -> StowageClient.connect(atFormer).close())
+                    .withMessageContaining("no session on");
+            chunks.awaitAcks();
         }
     }
 

@@ -94,12 +94,17 @@ public final class ChunkFeed implements RequestSink, JournalState {
 
     /** This member leads no longer: what is under way is said again to the next one. */
     public void follow() {
-        isServing = false;
-        door.serveNobody();
-        door.link().dropRequests();
+        leave();
         quiet.told();
         batch.clear();
         closeSession();
+    }
+
+    /** The door outlives this feed. Left open, it would give sessions that later leaders have superseded, and their chunks would be fenced. */
+    public void leave() {
+        isServing = false;
+        door.serveNobody();
+        door.link().dropRequests();
     }
 
     /** One step. Nobody is served below the level that knows of this: older members would not understand the log. */

@@ -82,6 +82,13 @@ final class MemberCoordinator {
         }
     }
 
+    /** This member leaves the cluster, for good or to hand over. Aeron tells no change of its role then. */
+    void leave() {
+        if (chunkFeed != null) {
+            chunkFeed.leave();
+        }
+    }
+
     /** Where the members shall run, which is state. */
     MemberMoves moves() {
         return moves;

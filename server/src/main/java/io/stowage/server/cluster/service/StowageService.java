@@ -342,6 +342,9 @@ public final class StowageService implements ClusteredService {
 
     @Override
     public void onTerminate(final Cluster terminated) {
+        if (coordinator != null) {
+            coordinator.leave();
+        }
         journal.commit();
         publishFigures();
         figures.role(Cluster.Role.FOLLOWER);
