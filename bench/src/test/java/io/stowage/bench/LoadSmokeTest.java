@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -78,6 +79,7 @@ class LoadSmokeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportTheDoorBesideAeron(@TempDir final Path directory) {
         final Program program =
                 Program.run("bench", "load", "--door", "--quick", "--json", "--directory", directory.toString());

@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 /** The figures that are the same on every machine keep their targets. Where the page of the benchmarks tells of a miss, they get no worse. */
 class RebalanceTargetsTest {
     @Test
+    @Tag("slow")
     void shouldKeepTheTargetsInSmallClusters() {
         check(Program.run("bench", "rebalance", "--quick", "--json"));
     }

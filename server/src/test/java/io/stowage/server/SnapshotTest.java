@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -228,6 +229,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotUseASnapshotThatIsCutOrChangedAnywhere() throws IOException {
         final ServerSummary summary = serve(TestServers.context(directory), 3);
         final Path file = store().list().getFirst().path();

@@ -72,6 +72,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFailWhereALawIsBroken() {
         // given
         final SimulationOptions broken =
@@ -125,6 +126,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSumUpARange() {
         // given
         long grants = 0;

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ class DeclaredFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindACheapFaultOfSeveralLaws() {
         // given
         final List<Fault> faults = List.of(

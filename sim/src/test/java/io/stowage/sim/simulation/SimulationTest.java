@@ -67,6 +67,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSeeWhatItIsThereFor() {
         // given
         final List<String> wanted = List.of(
