@@ -10,6 +10,9 @@ public final class NearestName {
     /** Nobody mistypes a name into one of this length, and to compare it would take long. */
     private static final int LONGEST = 64;
 
+    /** So much of a name is compared where some answer is needed; a pasted file would take seconds. */
+    private static final int COMPARED = 256;
+
     private NearestName() {}
 
     /** A hint to put behind an error, or nothing where no known name is near. */
@@ -36,8 +39,9 @@ public final class NearestName {
      * @return the one with the fewest letters to change.
      */
     public static String of(final String name, final List<String> known) {
+        final String start = name.substring(0, Math.min(name.length(), COMPARED));
         return known.stream()
-                .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
+                .min(Comparator.comparingInt(candidate -> distance(start, candidate)))
                 .orElseThrow();
     }
 
