@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +105,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepExtentsOnTheChunksOfTheDaemons() throws IOException, InterruptedException {
         // given
         launchServer(Secrets.generate(new SecureRandom()));
@@ -162,6 +164,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepChunkAndNodeOfADaemonAtAnotherAddress() throws IOException, InterruptedException {
         launchServer(Secrets.NONE);
         final String data = Files.createDirectory(directory.resolve("chunk")).toString();

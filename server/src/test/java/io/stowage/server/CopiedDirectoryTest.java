@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class CopiedDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRaiseTheIdsOfEachCopyWhateverTheClockSays() throws IOException {
         final long timeMs = System.currentTimeMillis();
         final Path original = scratch.resolve("original");

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class StrangerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLetHandshakesThatHangGiveWay() {
         // given: nobody is forgotten for a long time
         final StandaloneServer.Context ctx = TestServers.context(directory);
@@ -135,6 +137,7 @@ class StrangerTest {
 
     /** The driver asks an address again and again whether it listens: an address that nobody proved hears little of that. */
     @Test
+    @Tag("slow")
     void shouldSoonLeaveAnAddressAloneThatAskedForNothing() throws IOException {
         final Optional<InetAddress> address = addressBeyondLoopback();
         assumeTrue(address.isPresent(), "this machine has no address but loopback, which the server trusts");

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class ClusterMetricsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellOfEverythingThatHappens() throws IOException {
         status.leadsWhen(() -> true);
         final Map<String, Set<String>> seen = new HashMap<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,7 @@ class DiffCommandTest {
 
     /** The same log, but the other member holds fewer nodes: the third is refused there, and nothing says so but the state. */
     @Test
+    @Tag("slow")
     void shouldFindTheEntryAtWhichTheStatesPart() throws IOException {
         final String scenario = START + RESERVE + node(3) + RESERVE;
         final Path one = journal(scenario);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,7 @@ class ExplainCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTellOneExtentOfMany() throws IOException {
         shouldPrint("granted-extent", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")), "--extent", "4");
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class JournalCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldVerifyTheJournalOfARunningServer() {
         try (TestServer server = TestServer.launch(directory).fill()) {
             final JsonNode verified =

@@ -42,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class ReturningMembersTest {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = MemberEndpoints.PORTS + 1;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class ServeTest {
 
     /** As containers have it, unless they are told otherwise. */
     @Test
+    @Tag("slow")
     void shouldSayThatSharedMemoryIsTooSmall() throws IOException {
         // In a process of its own: what is mapped of the small disk goes with it.
         try (SmallDisk shared = mountSharedMemory();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class TransferTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveNothingWhereALineIsWrong() throws IOException {
         final Path file = scratch.resolve("state.jsonl");
         final Path home = scratch.resolve("home");

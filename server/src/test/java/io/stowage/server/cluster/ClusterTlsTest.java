@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class ClusterTlsTest {
     private final Secrets secrets = Secrets.generate(new SecureRandom());
 
     @Test
+    @Tag("slow")
     void shouldNameTheLeaderAndServeByWhoeverLeads() throws IOException {
         final Authority authority = new Authority(directory.resolve("ca"));
         final Authority.Issued own = authority.server();

@@ -60,6 +60,7 @@ class JournalOwnerTest {
     @Test
     @Timeout(300)
     @Tag("sized")
+    @Tag("slow")
     void shouldNotTakeForDamageWhatALiveProcessIsWriting() throws IOException {
         try (AppendingProcess process = AppendingProcess.start(directory, SyncLevel.PROCESS, 1)) {
             assertThat(process.nextPosition()).isPositive();
