@@ -599,6 +599,8 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <groups>long | sized</groups>
+                <!-- Several clusters at once starve each other on two cores, until sessions time out. -->
+                <forkCount>1</forkCount>
               </configuration>
             </plugin>
           </plugins>
