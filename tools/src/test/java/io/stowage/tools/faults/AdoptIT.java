@@ -209,7 +209,7 @@ class AdoptIT {
         }
         try (ReservationLoad load =
                 new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, 1)) {
-            load.run(ANSWERS, () -> clients.poll() < 0);
+            load.run(ANSWERS);
             stoppedNs = System.nanoTime();
         }
     }

@@ -106,12 +106,12 @@ final class Campaign {
             try (ReservationLoad load =
                     new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, version)) {
                 if (round % ROUNDS_A_SNAPSHOT == 1) {
-                    awaitSnapshot(server, clients, load);
+                    awaitSnapshot(server, load);
                 }
                 final boolean waits = round % 2 == 0;
                 final BooleanSupplier moment = waits ? this::isTimeToLook : () -> false;
                 final int answers = waits ? ANSWERS_BEFORE_SNAPSHOT : random.nextInt(ANSWERS_MIN, ANSWERS_MAX);
-                load.run(load.answers() + answers, () -> clients.poll() < 0 || moment.getAsBoolean());
+                load.run(load.answers() + answers, moment);
                 final boolean wasUnderWay = isSnapshotUnderWay();
                 final long newest = newestSnapshot();
                 fault.strike(server, load);
@@ -125,11 +125,11 @@ final class Campaign {
     }
 
     /** Keeps the load up until the server has made a snapshot, and has said so. */
-    private void awaitSnapshot(final ServerProcess server, final FaultClients clients, final ReservationLoad load) {
+    private void awaitSnapshot(final ServerProcess server, final ReservationLoad load) {
         final long newest = newestSnapshot();
         load.run(Integer.MAX_VALUE, () -> {
             looks++;
-            return clients.poll() < 0 || (looks % TURNS_PER_LOOK == 0 && newestSnapshot() > newest);
+            return looks % TURNS_PER_LOOK == 0 && newestSnapshot() > newest;
         });
         server.await(FaultCounts.SNAPSHOT_MADE);
     }

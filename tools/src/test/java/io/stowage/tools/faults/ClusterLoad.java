@@ -42,7 +42,7 @@ final class ClusterLoad implements AutoCloseable {
     void answers(final int more) {
         final int wanted = load.answers() + more;
         try {
-            load.run(wanted, () -> clients.poll() < 0);
+            load.run(wanted);
         } catch (final AssertionError e) {
             throw new AssertionError(e.getMessage() + '\n' + fleet.said(), e);
         }

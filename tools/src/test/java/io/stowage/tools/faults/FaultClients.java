@@ -7,22 +7,15 @@ import io.aeron.driver.NameResolverAgent;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.SessionContext;
-import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkRegistration;
-import io.stowage.client.chunk.ChunkState;
-import io.stowage.codecs.AdminState;
-import io.stowage.codecs.Health;
-import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.server.IdleStrategyKind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,11 +41,10 @@ final class FaultClients implements AutoCloseable {
 
     private final MediaDriver driver;
     private final Aeron aeron;
-    private final List<ChunkClient> chunks = new ArrayList<>();
-    private final List<Acks> acks = new ArrayList<>();
     private final long capacityBytes;
     private final boolean isNamed;
     private Function<Role, byte[]> secrets = role -> new byte[0];
+    private LivingChunks chunks = new LivingChunks(List.of());
     private long incarnation;
 
     FaultClients() {
@@ -111,80 +103,27 @@ final class FaultClients implements AutoCloseable {
         return isNamed ? session.responseChannel(LOOPBACK) : session;
     }
 
-    /** Registers the chunks with a server that was just started, and waits until each has been told that it is alive. */
+    /** Registers the chunks with a server that was just started, and waits until each has been told that it is alive. They keep alive by themselves. */
     void connectChunks(final String channel) {
-        dropChunks();
+        CloseHelper.close(chunks);
         incarnation++;
-        for (int i = 1; i <= CHUNKS; i++) {
-            final Acks listening = new Acks();
-            acks.add(listening);
-            chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
-                    .session(session(channel, Role.CHUNK).incarnation(incarnation))
-                    .registration(new ChunkRegistration(
-                            "node-" + i, "10.0.0." + i, "zone-1", "rack-" + i, "", FIRST_PORT, "", 0, 0))
-                    .listener(listening)
-                    .probe(measurement -> measurement.tier(Tier.CAPACITY, capacityBytes, 0, 0, 0))));
-        }
-        final IdleStrategy idle = new BackoffIdleStrategy();
-        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!chunks.stream().allMatch(chunk -> chunk.state() == ChunkState.ALIVE)) {
-            idle.idle(poll());
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("the chunks did not come up: "
-                        + chunks.stream().map(ChunkClient::state).toList());
-            }
-        }
+        chunks = new LivingChunks(IntStream.rangeClosed(1, CHUNKS)
+                .mapToObj(i -> new ChunkClient.Context()
+                        .session(session(channel, Role.CHUNK).incarnation(incarnation))
+                        .registration(new ChunkRegistration(
+                                "node-" + i, "10.0.0." + i, "zone-1", "rack-" + i, "", FIRST_PORT, "", 0, 0))
+                        .probe(measurement -> measurement.tier(Tier.CAPACITY, capacityBytes, 0, 0, 0)))
+                .toList());
+        chunks.awaitAlive();
     }
 
-    /** Waits until a keepalive of each chunk is answered. Gives back the longest time that one was without an answer since the last call. */
+    /** As {@link LivingChunks#awaitKeepAlives}. */
     long awaitKeepAlives() {
-        final IdleStrategy idle = new BackoffIdleStrategy();
-        final long startNs = System.nanoTime();
-        while (acks.stream().anyMatch(chunk -> chunk.lastNs - startNs < 0)) {
-            idle.idle(poll());
-            if (System.nanoTime() - startNs > TIMEOUT_NS) {
-                throw new AssertionError("the chunks are not heard any more: "
-                        + chunks.stream().map(ChunkClient::state).toList());
-            }
-        }
-        final long longestNs =
-                acks.stream().mapToLong(chunk -> chunk.longestGapNs).max().orElse(0);
-        acks.forEach(chunk -> chunk.longestGapNs = 0);
-        return longestNs;
-    }
-
-    /** Lets the chunks keep alive. */
-    int poll() {
-        int work = 0;
-        for (final ChunkClient chunk : chunks) {
-            work += chunk.poll();
-        }
-        return work;
+        return chunks.awaitKeepAlives();
     }
 
     @Override
     public void close() {
-        dropChunks();
-        CloseHelper.closeAll(aeron, driver);
-    }
-
-    private void dropChunks() {
-        CloseHelper.closeAll(chunks);
-        chunks.clear();
-        acks.clear();
-    }
-
-    /** When a chunk's keepalives were answered. */
-    private static final class Acks implements ChunkListener {
-        private long lastNs = System.nanoTime();
-        private long longestGapNs;
-
-        @Override
-        public void onAck(
-                final long fence, final Health health, final AdminState adminState, final Isolation isolation) {
-            final long nowNs = System.nanoTime();
-            longestGapNs = Math.max(longestGapNs, nowNs - lastNs);
-            lastNs = nowNs;
-        }
+        CloseHelper.closeAll(chunks, aeron, driver);
     }
 }

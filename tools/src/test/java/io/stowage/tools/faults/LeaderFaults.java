@@ -94,20 +94,20 @@ final class LeaderFaults {
         final SessionContext session = clients.session(fleet.channel(), Role.OPERATOR);
         final long lastedNs;
         try (ReservationLoad load = new ReservationLoad(session, random, space, Campaign.EMS, 1L + round % VERSIONS)) {
-            load.run(random.nextInt(ANSWERS_MIN, ANSWERS_MAX), () -> clients.poll() < 0);
+            load.run(random.nextInt(ANSWERS_MIN, ANSWERS_MAX));
 
             final int inFlight = space.reservationsInFlight();
             take(leader);
             final long takenNs = System.nanoTime();
-            load.awaitLeaderChange(clients::poll);
+            load.awaitLeaderChange();
             Sometimes.LEADER_CHANGE_WITH_RESERVATIONS_IN_FLIGHT.seenIf(
                     inFlight > 0, getClass().getName());
-            load.run(load.answers() + 1, () -> clients.poll() < 0);
+            load.run(load.answers() + 1);
             lastedNs = System.nanoTime() - takenNs;
 
-            load.run(load.answers() + ANSWERS_AFTER, () -> clients.poll() < 0);
+            load.run(load.answers() + ANSWERS_AFTER);
             giveBack(leader);
-            load.run(load.answers() + ANSWERS_AFTER, () -> clients.poll() < 0);
+            load.run(load.answers() + ANSWERS_AFTER);
             load.drain();
             acknowledged += load.answers();
             unanswered += space.inFlight();

@@ -5,6 +5,7 @@ import io.stowage.faults.FreePorts;
 import io.stowage.faults.LoopFileSystem;
 import io.stowage.faults.SmallDisk;
 import io.stowage.server.DurableFiles;
+import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.journal.JournalVerifier;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -278,6 +279,11 @@ final class MemberFleet implements AutoCloseable {
 
     String channel() {
         return "cluster:" + members;
+    }
+
+    /** For chunks. */
+    String datagramChannel() {
+        return MemberEndpoints.parse(members).datagramChannel();
     }
 
     byte[] secret(final Role role) {

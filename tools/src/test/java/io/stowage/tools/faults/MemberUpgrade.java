@@ -104,8 +104,7 @@ final class MemberUpgrade {
 
     private long restart(final int member, final Program program, final String name, final ClusterLoad load) {
         final boolean leads = members.awaitLeader() == member;
-        // The chunks keep alive on this thread, which has waited for commands: on a busy machine they count as silent
-        // by now.
+        // The chunks' longest time without an answer counts from here.
         load.awaitChunks();
         // Its session must be open: before its first answer no time is taken.
         load.answers(SOME);

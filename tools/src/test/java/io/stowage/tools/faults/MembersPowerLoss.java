@@ -86,7 +86,7 @@ final class MembersPowerLoss {
                     space,
                     Campaign.EMS,
                     1L + round % VERSIONS)) {
-                load.run(random.nextInt(ANSWERS_MIN, ANSWERS_MAX), () -> clients.poll() < 0);
+                load.run(random.nextInt(ANSWERS_MIN, ANSWERS_MAX));
                 cutPower(fleet);
                 position = load.lastPosition();
                 acknowledged += load.answers();

@@ -27,8 +27,7 @@ import org.agrona.concurrent.IdleStrategy;
  * no chunk ever runs more repositions than it may, and in the end the server counts what the tables hold.
  */
 final class RackLoss {
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
-
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int RACKS = 10;
     private static final int EMS = 16;
     private static final int EXTENTS = 250;
@@ -40,7 +39,6 @@ final class RackLoss {
 
     private final MemberFleet members;
     private final FaultClients clients;
-    private final Rack others;
     private final List<RebuildingEm> ems = new ArrayList<>();
     private final IdleStrategy idle = new BackoffIdleStrategy();
     private boolean isUnderLoad;
@@ -50,7 +48,6 @@ final class RackLoss {
     private RackLoss(final MemberFleet members, final FaultClients clients) {
         this.members = members;
         this.clients = clients;
-        others = new Rack(clients, members.channel(), 1, RACKS - 1);
     }
 
     /**
@@ -87,31 +84,33 @@ final class RackLoss {
             clients.secrets(members::secret);
             members.awaitLeader();
             final RackLoss loss = new RackLoss(members, clients);
-            try (ServerProcess doomed = ServerProcess.start(
-                    List.of(),
-                    List.of(),
-                    FleetProcess.present(),
-                    Rack.class.getName(),
-                    members.channel(),
-                    "0",
-                    members.directory(0).resolve("secrets").toString())) {
+            loss.configure();
+            try (LivingChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
+                    ServerProcess doomed = ServerProcess.start(
+                            List.of(),
+                            List.of(),
+                            FleetProcess.present(),
+                            Rack.class.getName(),
+                            members.datagramChannel(),
+                            "0",
+                            members.directory(0).resolve("secrets").toString())) {
+                others.awaitAlive();
+                doomed.await(Rack.ALIVE);
                 return loss.run(doomed, killsLeader);
             } finally {
                 CloseHelper.closeAll(loss.ems);
-                loss.others.close();
             }
         }
     }
 
     private Counts run(final ServerProcess doomed, final boolean killsLeader) {
-        configure();
-        await("not every chunk came up", others::isAlive);
-        doomed.await(Rack.ALIVE);
+        final Set<Integer> rack = chunksOfTheRack();
         for (int em = 1; em <= EMS; em++) {
             ems.add(new RebuildingEm(
                     clients.session(members.channel(), Role.EXTENT_MANAGER)
                             .senderId(em)
                             .incarnation(1),
+                    rack,
                     COPY_NS));
         }
         await("not every extent was placed", () -> {
@@ -122,7 +121,6 @@ final class RackLoss {
             return isFull;
         });
         isUnderLoad = true;
-        final Set<Integer> rack = chunksOfTheRack();
         final Thread watch = Thread.ofPlatform().name("slots").start(this::watch);
         try {
             return lose(rack, doomed, killsLeader);
@@ -215,7 +213,7 @@ final class RackLoss {
     private void await(final String otherwise, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
-            int work = others.poll();
+            int work = 0;
             for (final RebuildingEm em : ems) {
                 work += em.poll();
                 if (isUnderLoad) {

@@ -47,6 +47,7 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
     private record Copy(Reposition reposition, long endNs) {}
 
     private final ExtentManagerClient client;
+    private final Set<Integer> doomed;
     private final long copyNs;
     private final List<Extent> extents = new ArrayList<>();
     private final Set<Integer> lost = new HashSet<>();
@@ -56,7 +57,9 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
     private int asked;
     private int wanted;
 
-    RebuildingEm(final SessionContext session, final long copyNs) {
+    /** Only the doomed chunks may be lost. */
+    RebuildingEm(final SessionContext session, final Set<Integer> doomed, final long copyNs) {
+        this.doomed = doomed;
         this.copyNs = copyNs;
         client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
                 .session(session)
@@ -110,6 +113,14 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
 
     int poll() {
         final int work = client.poll();
+        // Such a one comes back and gets new segments, which would be rebuilt without end.
+        if (!doomed.containsAll(lost)) {
+            throw new AssertionError("living chunks were taken for lost: "
+                    + lost.stream()
+                            .filter(chunk -> !doomed.contains(chunk))
+                            .sorted()
+                            .toList());
+        }
         final long nowNs = System.nanoTime();
         while (!copies.isEmpty() && nowNs - copies.element().endNs >= 0) {
             end(copies.remove().reposition);

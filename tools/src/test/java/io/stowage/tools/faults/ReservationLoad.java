@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -59,6 +58,11 @@ final class ReservationLoad implements AutoCloseable {
         client = OperatorClient.asyncConnect(session, TIMEOUT_NS, new Answers());
     }
 
+    /** Keeps requests in flight until so many are answered. */
+    void run(final int wanted) {
+        run(wanted, () -> false);
+    }
+
     /** Keeps requests in flight until so many are answered, or there is another reason to end. */
     void run(final int wanted, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -75,11 +79,11 @@ final class ReservationLoad implements AutoCloseable {
     }
 
     /** Keeps the session going, without asking for anything, until another member of the cluster leads. */
-    void awaitLeaderChange(final IntSupplier meanwhile) {
+    void awaitLeaderChange() {
         final int before = leaderChanges;
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (leaderChanges == before) {
-            idle.idle(client.poll() + meanwhile.getAsInt());
+            idle.idle(client.poll());
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new AssertionError("no other member leads");
             }

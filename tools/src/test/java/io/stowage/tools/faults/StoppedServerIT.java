@@ -88,7 +88,7 @@ class StoppedServerIT {
             final FaultClients clients, final String channel, final long version, final Runnable inTheMidst) {
         try (ReservationLoad load =
                 new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, version)) {
-            load.run(ANSWERS, () -> clients.poll() < 0);
+            load.run(ANSWERS);
             inTheMidst.run();
             load.drain();
             assertThat(load.answers()).isGreaterThanOrEqualTo(ANSWERS);
