@@ -14,6 +14,7 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
 
 /** Extent managers that connect, report a thick and a thin row on every chunk, and leave: their rows stay. */
 public final class ReportingManagers {
@@ -41,6 +42,9 @@ public final class ReportingManagers {
                 .listener(told))) {
             while (told.rows < 0) {
                 idle.idle(client.poll());
+                if (told.refusal != null) {
+                    throw new BenchException(told.refusal);
+                }
             }
         }
         return told.rows;
@@ -48,6 +52,7 @@ public final class ReportingManagers {
 
     private static final class Told implements ExtentListener {
         private long rows = -1;
+        private @Nullable String refusal;
 
         @Override
         public void onReported(final long version, final long reported, final long position) {
@@ -61,7 +66,7 @@ public final class ReportingManagers {
                 final Reason reason,
                 final long expected,
                 final long found) {
-            throw new BenchException("a report was answered " + result + " / " + reason);
+            refusal = "a report was answered " + result + " / " + reason;
         }
 
         @Override

@@ -62,6 +62,8 @@ public final class Traffic {
     private long grantedExtents;
     private @Nullable UnsafeBuffer reservedFrame;
     private @Nullable UnsafeBuffer freedFrame;
+    /** Kept for who polls: what a handler throws, Aeron tells its error handler alone. */
+    private @Nullable String refusal;
 
     /** Traffic of a fleet's measured extent manager, one extent a command. */
     public Traffic(final Link link, final Frames frames, final IdleStrategy idle, final Runnable healthCheck) {
@@ -105,7 +107,11 @@ public final class Traffic {
 
     /** Takes the replies that have arrived; returns how much was done. */
     int poll() {
-        return link.poll(handler);
+        final int work = link.poll(handler);
+        if (refusal != null) {
+            throw new BenchException(refusal);
+        }
+        return work;
     }
 
     /** Sends the next command, and takes replies while it is not taken. */
@@ -201,8 +207,8 @@ public final class Traffic {
             final long correlationId = reserved.header().correlationId();
             final ResultCode result = reserved.header().result();
             if (result != ResultCode.OK || !grants.add(reserved)) {
-                throw new BenchException(
-                        "a reservation was answered " + result + "; the benchmark needs them all granted");
+                refusal = "a reservation was answered " + result + "; the benchmark needs them all granted";
+                return true;
             }
             received++;
             grantedExtents += extents;
@@ -215,8 +221,9 @@ public final class Traffic {
             final long correlationId = freed.header().correlationId();
             final ResultCode result = freed.header().result();
             if (result != ResultCode.OK) {
-                throw new BenchException("a free was answered " + result + " / "
-                        + freed.header().reason() + "; the benchmark needs them all taken");
+                refusal = "a free was answered " + result + " / "
+                        + freed.header().reason() + "; the benchmark needs them all taken";
+                return true;
             }
             received++;
             observer.onReply(correlationId, false);

@@ -1,10 +1,12 @@
 package io.stowage.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -52,6 +54,20 @@ class RateLoopTest {
             Loop.pipeline(1).run(traffic, 0);
             assertThat(traffic.grantedExtents()).isGreaterThan(granted);
         }
+    }
+
+    @Test
+    void shouldEndWithARefusalAndNotWaitForAnotherAnswer() {
+        final Traffic reserving = traffic(new StallingLink(0, ResultCode.NO_SPACE, ResultCode.OK));
+        final Traffic freeing = traffic(new StallingLink(0, ResultCode.OK, ResultCode.BUSY));
+
+        reserving.send();
+        freeing.send();
+        freeing.drain();
+        freeing.send();
+
+        assertThatThrownBy(reserving::poll).hasMessageStartingWith("a reservation was answered NO_SPACE");
+        assertThatThrownBy(freeing::poll).hasMessageStartingWith("a free was answered BUSY");
     }
 
     private static Traffic traffic(final Link link) {

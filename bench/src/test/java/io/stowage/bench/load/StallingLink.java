@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** A server at the other end that answers at once, save for one stall that begins with the first command. */
 final class StallingLink implements Link {
-    private final EchoReplies replies = new EchoReplies(reserved(), freed());
+    private final EchoReplies replies;
     private final Deque<DirectBuffer> answers = new ArrayDeque<>();
     private final long stallNs;
     private long firstNs;
@@ -24,6 +24,11 @@ final class StallingLink implements Link {
     private int pushBackPeriod = Integer.MAX_VALUE;
 
     StallingLink(final long stallNs) {
+        this(stallNs, ResultCode.OK, ResultCode.OK);
+    }
+
+    StallingLink(final long stallNs, final ResultCode toReservations, final ResultCode toFrees) {
+        replies = new EchoReplies(reserved(toReservations), freed(toFrees));
         this.stallNs = stallNs;
     }
 
@@ -65,7 +70,11 @@ final class StallingLink implements Link {
         }
         int count = 0;
         for (DirectBuffer answer = answers.poll(); answer != null; answer = answers.poll()) {
-            frames.onFrame(answer, 0, answer.capacity());
+            try {
+                frames.onFrame(answer, 0, answer.capacity());
+            } catch (final RuntimeException unseen) {
+                // As Aeron, which tells its error handler and not who polls.
+            }
             count++;
         }
         return count;
@@ -74,11 +83,11 @@ final class StallingLink implements Link {
     @Override
     public void close() {}
 
-    private static DirectBuffer reserved() {
+    private static DirectBuffer reserved(final ResultCode result) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
         final ReserveForAllocationReplyEncoder encoder =
                 new ReserveForAllocationReplyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        encoder.header().correlationId(0).position(0).reason(Reason.NONE).result(ResultCode.OK);
+        encoder.header().correlationId(0).position(0).reason(Reason.NONE).result(result);
         final ReserveForAllocationReplyEncoder.ItemsEncoder item =
                 encoder.expected(0).found(0).itemsCount(1).next();
         item.segmentBytes(1).extents(1).segmentsPerExtent((short) 3).result(ResultCode.OK);
@@ -89,11 +98,11 @@ final class StallingLink implements Link {
         return new UnsafeBuffer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
     }
 
-    private static DirectBuffer freed() {
+    private static DirectBuffer freed(final ResultCode result) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
         final CommandReplyEncoder encoder =
                 new CommandReplyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        encoder.header().correlationId(0).position(0).reason(Reason.NONE).result(ResultCode.OK);
+        encoder.header().correlationId(0).position(0).reason(Reason.NONE).result(result);
         encoder.expected(0).found(0);
         return new UnsafeBuffer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
     }
