@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** A cluster of one member in this process: it answers all that a server does, and what only a cluster knows. */
-final class OneMember implements AutoCloseable {
+public final class OneMember implements AutoCloseable {
     private static final int PORTS = 10;
 
     private final ClusterMember member;
@@ -23,7 +23,7 @@ final class OneMember implements AutoCloseable {
     }
 
     /** In the folder {@code member-0} of another one, where the commands look for members. */
-    static OneMember launch(final Path root) {
+    public static OneMember launch(final Path root) {
         final String members = "0=localhost:" + FreePorts.inARow(PORTS);
         final ClusterMemberContext context = new ClusterMemberContext()
                 .directory(root.resolve("member-0"))
@@ -50,7 +50,7 @@ final class OneMember implements AutoCloseable {
     }
 
     /** Three nodes with a chunk each. */
-    void fill() {
+    public void fill() {
         // Nobody keeps the chunks alive after that, however long the commands take.
         final StringBuilder scenario = new StringBuilder("""
                 {"command":"setConfig","key":"RECOVER_DELAY_MS","value":3600000}
