@@ -34,10 +34,13 @@ public final class RulesLevel {
      */
     public static final int V0_3 = 3;
 
-    /** The newest level that this program knows. */
-    public static final int NEWEST = V0_3;
+    /** Version 0.4. */
+    public static final int V0_4 = 4;
 
-    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3)};
+    /** The newest level that this program knows. */
+    public static final int NEWEST = V0_4;
+
+    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4)};
 
     private RulesLevel() {}
 
