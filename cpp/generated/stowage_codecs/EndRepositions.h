@@ -137,7 +137,7 @@ public:
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(63);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
-    static constexpr const char* SBE_SEMANTIC_VERSION = "0.3.0";
+    static constexpr const char* SBE_SEMANTIC_VERSION = "0.4.0";
 
     enum MetaAttribute
     {
@@ -216,7 +216,7 @@ public:
 
     SBE_NODISCARD static const char *sbeSemanticVersion() SBE_NOEXCEPT
     {
-        return "0.3.0";
+        return "0.4.0";
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR const char *sbeSemanticType() SBE_NOEXCEPT
