@@ -13,6 +13,7 @@ import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.RebalanceWindowEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -21,12 +22,14 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.RulesLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,6 +60,12 @@ class SnapshotFormatTest {
             void happenTo(final EngineFixture fixture) {
                 someRecovery(fixture);
             }
+        },
+        MOVES(RulesLevel.V0_3) {
+            @Override
+            void happenTo(final EngineFixture fixture) {
+                someMoves(fixture);
+            }
         };
 
         private final int since;
@@ -69,7 +78,7 @@ class SnapshotFormatTest {
 
         /** A file for each format. */
         Path golden(final int level) {
-            final String name = this == SPACE ? "snapshot" : "recovery";
+            final String name = this == SPACE ? "snapshot" : name().toLowerCase(Locale.ROOT);
             return Path.of("src/test/resources/io/stowage/engine/golden")
                     .resolve(name + "-v" + SnapshotLayout.format(level) + ".hex");
         }
@@ -154,6 +163,32 @@ class SnapshotFormatTest {
             fixture.tick(1_000);
         }
         assertThat(fixture.status().isolated()).isEqualTo(1);
+    }
+
+    /** Widths of extents, a plan, a balance window, a drain that has begun, and a failing disk. */
+    private static void someMoves(final EngineFixture fixture) {
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+        fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 500_000);
+        IntStream.rangeClosed(1, 6).forEach(number -> fixture.healthyChunk(number, 20 * GIB));
+        fixture.connectEm(1, 1);
+        fixture.reserve(1, 1, Provision.THICK, 3, 8);
+        fixture.reserve(1, 2, Provision.THIN, 2, 1);
+        fixture.report(1, 2, new Row(1, Provision.THICK, 8, 8 * EXTENT), new Row(2, Provision.THICK, 8, 8 * EXTENT));
+        final LocalEngine local = fixture.local;
+        final KeepAliveWriter alive = local.keepAlive(fixture.sender(Role.CHUNK, 2, 1), -1);
+        alive.fields().diskLatencyMicros(500).diskWarnings((short) 1);
+        alive.tier(Tier.CAPACITY, 20 * GIB);
+        local.require(local.submit(alive.encodedLength()));
+        local.require(local.submit(local.begin(new RebalanceWindowEncoder(), fixture.operator())
+                .startMinute(60)
+                .endMinute(300)
+                .days((short) 31)
+                .offsetMinutes((short) 60)
+                .encodedLength()));
+        local.require(local.removeChunk(fixture.operator(), 1));
+        for (int second = 0; second < 70; second++) {
+            fixture.tick(1_000);
+        }
     }
 
     private static ResultCode recover(final EngineFixture fixture, final int em, final int source) {
