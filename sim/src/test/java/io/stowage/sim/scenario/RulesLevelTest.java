@@ -18,7 +18,6 @@ import java.util.zip.GZIPInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a level of the rules changed is as it was below that level: logs of older versions give the state that those versions had. */
 class RulesLevelTest {
@@ -68,16 +67,17 @@ class RulesLevelTest {
     }
 
     /**
-     * What version 0.2's simulator gave its engine in 500 steps, with many refusals for the rebuild headroom. Zipped: the state hash at the end, then each entry's position, time,
+     * What the simulator of a released version gave its engine: of 0.2 with many refusals for the rebuild headroom, of 0.3 with moves. Zipped: the state hash at the end, then each entry's position, time,
      * session, length and frame.
      */
     @ParameterizedTest
-    @ValueSource(ints = {19, 34, 44})
-    void shouldDecideAsVersion02AtItsLevel(final int seed) throws IOException {
+    @CsvSource({"2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3"})
+    void shouldDecideAsAReleasedVersionAtItsLevel(final int level, final int seed) throws IOException {
         // given
-        final Path file = Path.of("src", "test", "resources", "released", "0.2", "seed-" + seed + ".log.gz");
+        final String version = RulesLevel.releaseText(RulesLevel.release(level));
+        final Path file = Path.of("src", "test", "resources", "released", version, "seed-" + seed + ".log.gz");
         try (DataInputStream log = new DataInputStream(new GZIPInputStream(Files.newInputStream(file)));
-                Engine engine = new Engine(Limits.small(), RulesLevel.V0_2)) {
+                Engine engine = new Engine(Limits.small(), level)) {
             final long expected = log.readLong();
             final DataInputStream entries = new DataInputStream(new ByteArrayInputStream(log.readAllBytes()));
 

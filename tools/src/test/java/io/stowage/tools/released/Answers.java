@@ -14,7 +14,22 @@ record Answers(List<String> questions, List<JsonNode> replies) {
      * Time and log go on, the members of a cluster run at ports that are free here, and the level of the rules is that of the program unless it is held. All else is the state.
      */
     private static final Set<String> OF_THE_RUN = Set.of(
-            "position", "time", "silentMs", "commands", "endpoint", "lostAt", "level", "newestLevel", "levelHeldBy");
+            "position",
+            "time",
+            "silentMs",
+            "refusedMs",
+            "runningMs",
+            "idleMs",
+            "soonestMs",
+            "latestMs",
+            "plan",
+            "inWindow",
+            "commands",
+            "endpoint",
+            "lostAt",
+            "level",
+            "newestLevel",
+            "levelHeldBy");
 
     static Answers of(final String questions, final String replies) {
         final List<String> asked = questions.lines().toList();

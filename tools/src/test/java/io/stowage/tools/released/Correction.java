@@ -37,9 +37,11 @@ enum Correction {
         this.since = since;
     }
 
-    /** All that show in a directory that is opened so. */
-    static Set<Correction> of(final Opening opening) {
+    /** All that show in a recording that is opened so. Version 0.3 has every one of them already. */
+    static Set<Correction> of(final Recording recording, final Opening opening) {
         return Stream.of(values())
+                .filter(each -> recording.version().endsWith("0.1")
+                        || recording.version().endsWith("0.2"))
                 .filter(each -> each.since == Opening.HOLD || opening == Opening.AUTO)
                 .collect(Collectors.toUnmodifiableSet());
     }

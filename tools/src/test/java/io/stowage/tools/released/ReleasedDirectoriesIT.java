@@ -74,7 +74,7 @@ class ReleasedDirectoriesIT {
         final Answers acknowledged;
         try (Servers servers = new Servers(scratch, opening)) {
             final Answers found = servers.ask(recording.questions());
-            assertThat(recording.answers().changedIn(found, Correction.of(opening)))
+            assertThat(recording.answers().changedIn(found, Correction.of(recording, opening)))
                     .isEmpty();
 
             // when
@@ -113,7 +113,7 @@ class ReleasedDirectoriesIT {
         }
 
         try (Servers servers = new Servers(scratch, opening)) {
-            assertThat(backup.answers().changedIn(servers.ask(backup.questions()), Correction.of(opening)))
+            assertThat(backup.answers().changedIn(servers.ask(backup.questions()), Correction.of(backup, opening)))
                     .isEmpty();
             servers.run(MORE);
         }
