@@ -113,6 +113,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "MoveGoal.h"
 
 namespace stowage {
 namespace codecs {
@@ -133,7 +134,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(28);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(44);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(251);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -191,7 +192,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(28);
+        return static_cast<std::uint16_t>(44);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -434,6 +435,142 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *safetyVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t safetyVersionId() SBE_NOEXCEPT
+    {
+        return 27;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t safetyVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool safetyVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= safetyVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t safetyVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 28;
+    }
+
+    static SBE_CONSTEXPR std::int64_t safetyVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t safetyVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t safetyVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t safetyVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t safetyVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 28, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ChunksReply &safetyVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 28, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *topologyVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t topologyVersionId() SBE_NOEXCEPT
+    {
+        return 28;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t topologyVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool topologyVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= topologyVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t topologyVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 36;
+    }
+
+    static SBE_CONSTEXPR std::int64_t topologyVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t topologyVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t topologyVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t topologyVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t topologyVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 36, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ChunksReply &topologyVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 36, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
     class Rows
     {
     private:
@@ -494,11 +631,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(130));
+            dimensions.blockLength(static_cast<std::uint16_t>(143));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 130;
+            m_blockLength = 143;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -512,7 +649,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 130;
+            return 143;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -2023,6 +2160,278 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *zoneMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "required";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t zoneId() SBE_NOEXCEPT
+        {
+            return 29;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t zoneSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool zoneInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= zoneSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t zoneEncodingOffset() SBE_NOEXCEPT
+        {
+            return 130;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t zoneNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t zoneMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t zoneMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t zoneEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t zone() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 130, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &zone(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 130, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *rackMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "required";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t rackId() SBE_NOEXCEPT
+        {
+            return 30;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t rackSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool rackInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= rackSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t rackEncodingOffset() SBE_NOEXCEPT
+        {
+            return 134;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t rackNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t rackMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t rackMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t rackEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t rack() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 134, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &rack(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 134, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *brickMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "required";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t brickId() SBE_NOEXCEPT
+        {
+            return 31;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t brickSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool brickInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= brickSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t brickEncodingOffset() SBE_NOEXCEPT
+        {
+            return 138;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t brickNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t brickMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t brickMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t brickEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t brick() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 138, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &brick(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 138, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *stoppingMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "required";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t stoppingId() SBE_NOEXCEPT
+        {
+            return 32;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t stoppingSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool stoppingInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= stoppingSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t stoppingEncodingOffset() SBE_NOEXCEPT
+        {
+            return 142;
+        }
+
+        static SBE_CONSTEXPR std::uint8_t stoppingNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT8;
+        }
+
+        static SBE_CONSTEXPR std::uint8_t stoppingMinValue() SBE_NOEXCEPT
+        {
+            return static_cast<std::uint8_t>(0);
+        }
+
+        static SBE_CONSTEXPR std::uint8_t stoppingMaxValue() SBE_NOEXCEPT
+        {
+            return static_cast<std::uint8_t>(254);
+        }
+
+        static SBE_CONSTEXPR std::size_t stoppingEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t stopping() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 142, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        Rows &stopping(const std::uint8_t value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 142, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -2119,6 +2528,22 @@ public:
             builder << R"("running": )";
             builder << +writer.running();
 
+            builder << ", ";
+            builder << R"("zone": )";
+            builder << +writer.zone();
+
+            builder << ", ";
+            builder << R"("rack": )";
+            builder << +writer.rack();
+
+            builder << ", ";
+            builder << R"("brick": )";
+            builder << +writer.brick();
+
+            builder << ", ";
+            builder << R"("stopping": )";
+            builder << +writer.stopping();
+
             builder << '}';
 
             return builder;
@@ -2202,6 +2627,14 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("next": )";
     builder << +writer.next();
+
+    builder << ", ";
+    builder << R"("safetyVersion": )";
+    builder << +writer.safetyVersion();
+
+    builder << ", ";
+    builder << R"("topologyVersion": )";
+    builder << +writer.topologyVersion();
 
     builder << ", ";
     {

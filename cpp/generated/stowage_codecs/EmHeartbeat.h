@@ -113,6 +113,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "MoveGoal.h"
 
 namespace stowage {
 namespace codecs {
@@ -133,7 +134,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(114);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(115);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(52);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -191,7 +192,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(114);
+        return static_cast<std::uint16_t>(115);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1574,6 +1575,71 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *reportsSpreadMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t reportsSpreadId() SBE_NOEXCEPT
+    {
+        return 30;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t reportsSpreadSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool reportsSpreadInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= reportsSpreadSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t reportsSpreadEncodingOffset() SBE_NOEXCEPT
+    {
+        return 114;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t reportsSpreadEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t reportsSpreadRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 114, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value reportsSpread() const
+    {
+        if (m_actingVersion < 4)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 114, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    EmHeartbeat &reportsSpread(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 114, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
     class Quotas
     {
     private:
@@ -2695,6 +2761,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("takesMoves": )";
     builder << '"' << writer.takesMoves() << '"';
+
+    builder << ", ";
+    builder << R"("reportsSpread": )";
+    builder << '"' << writer.reportsSpread() << '"';
 
     builder << ", ";
     {

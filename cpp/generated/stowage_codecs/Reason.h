@@ -114,6 +114,10 @@ public:
         MOVE_LOWERS_SPREAD = static_cast<std::uint16_t>(82),
         SIBLINGS_IN_THE_WAY = static_cast<std::uint16_t>(83),
         NOTHING_TO_BALANCE = static_cast<std::uint16_t>(84),
+        SPREAD_NOT_IMPROVED = static_cast<std::uint16_t>(87),
+        SPREAD_REPAIR_SUSPENDED = static_cast<std::uint16_t>(88),
+        STOP_LOCK_HELD = static_cast<std::uint16_t>(89),
+        UNKNOWN_DOMAIN = static_cast<std::uint16_t>(90),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -206,6 +210,10 @@ public:
             case static_cast<std::uint16_t>(82): return MOVE_LOWERS_SPREAD;
             case static_cast<std::uint16_t>(83): return SIBLINGS_IN_THE_WAY;
             case static_cast<std::uint16_t>(84): return NOTHING_TO_BALANCE;
+            case static_cast<std::uint16_t>(87): return SPREAD_NOT_IMPROVED;
+            case static_cast<std::uint16_t>(88): return SPREAD_REPAIR_SUSPENDED;
+            case static_cast<std::uint16_t>(89): return STOP_LOCK_HELD;
+            case static_cast<std::uint16_t>(90): return UNKNOWN_DOMAIN;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -300,6 +308,10 @@ public:
             case MOVE_LOWERS_SPREAD: return "MOVE_LOWERS_SPREAD";
             case SIBLINGS_IN_THE_WAY: return "SIBLINGS_IN_THE_WAY";
             case NOTHING_TO_BALANCE: return "NOTHING_TO_BALANCE";
+            case SPREAD_NOT_IMPROVED: return "SPREAD_NOT_IMPROVED";
+            case SPREAD_REPAIR_SUSPENDED: return "SPREAD_REPAIR_SUSPENDED";
+            case STOP_LOCK_HELD: return "STOP_LOCK_HELD";
+            case UNKNOWN_DOMAIN: return "UNKNOWN_DOMAIN";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }

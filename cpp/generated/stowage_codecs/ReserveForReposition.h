@@ -113,6 +113,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "MoveGoal.h"
 
 namespace stowage {
 namespace codecs {
@@ -614,11 +615,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(29));
+            dimensions.blockLength(static_cast<std::uint16_t>(30));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 29;
+            m_blockLength = 30;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -632,7 +633,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 29;
+            return 30;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1507,6 +1508,71 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *goalMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t goalId() SBE_NOEXCEPT
+        {
+            return 23;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t goalSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool goalInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= goalSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t goalEncodingOffset() SBE_NOEXCEPT
+        {
+            return 29;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t goalEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t goalRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 29, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD MoveGoal::Value goal() const
+        {
+            if (m_actingVersion < 4)
+            {
+                return MoveGoal::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 29, sizeof(std::uint8_t));
+            return MoveGoal::get((val));
+        }
+
+        Items &goal(const MoveGoal::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 29, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         class Sources
         {
         private:
@@ -2126,6 +2192,10 @@ public:
             builder << ", ";
             builder << R"("forBalance": )";
             builder << '"' << writer.forBalance() << '"';
+
+            builder << ", ";
+            builder << R"("goal": )";
+            builder << '"' << writer.goal() << '"';
 
             builder << ", ";
             {

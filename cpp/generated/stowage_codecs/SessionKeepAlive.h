@@ -113,6 +113,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "MoveGoal.h"
 
 namespace stowage {
 namespace codecs {

@@ -109,6 +109,14 @@ public final class ResultText {
             case SIBLINGS_IN_THE_WAY ->
                 "the chunks that should gain are too near to other segments of the extent; move another segment";
             case NOTHING_TO_BALANCE -> "the chunk has given enough, or balance is paused; wait for the next plan";
+            case SPREAD_NOT_IMPROVED ->
+                "no chunk that would spread the extent better has free space below HIGH_WATER_PPM; add capacity";
+            case SPREAD_REPAIR_SUSPENDED ->
+                "moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later";
+            case STOP_LOCK_HELD ->
+                "another operation holds the stop lock for " + Math.ceilDiv(found, 1_000)
+                        + " s more; wait for it to end";
+            case UNKNOWN_DOMAIN -> "there is no zone, rack or brick " + found + "; 'stowage topology show' lists them";
             case EMPTY -> "nothing was asked for; add an item";
             case BAD_SIZE ->
                 "the size or count " + found + " is out of range; it must be above 0 and at most " + expected;

@@ -81,6 +81,8 @@
       <validValue name="NO_MOVERS" description="No extent manager that holds data has a session and takes moves">8</validValue>
       <validValue name="CHUNKS_UNUSABLE" description="The chunks that should give or gain are silent, isolated or report an error">9</validValue>
       <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
+      <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first. Clients before version 0.4 get STARTING">11</validValue>
+      <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first. Clients before version 0.4 get STARTING">12</validValue>
     </enum>
     <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="What a plan wants of a chunk">
       <validValue name="SHARES" description="It should be as full as the others">0</validValue>
@@ -102,6 +104,41 @@
     <enum name="RepositionKind" encodingType="uint8" description="Why a segment is rebuilt on another chunk">
       <validValue name="RECOVER" description="The segment is missing">0</validValue>
       <validValue name="MIGRATE" description="Balance, evacuation, topology or locality repair">1</validValue>
+    </enum>
+    <enum name="MoveGoal" encodingType="uint8" sinceVersion="4" description="What a move has to achieve">
+      <validValue name="NONE" description="Nothing in particular">0</validValue>
+      <validValue name="SPREAD" description="The segment must share a zone, rack, brick or node with fewer segments of its extent, and with more at no level">1</validValue>
+    </enum>
+    <enum name="SpreadReportState" encodingType="uint8" sinceVersion="4" description="Whether the spread report of an extent manager can be relied on">
+      <validValue name="NO_DATA" description="It has neither segments nor reservations, so none is needed">0</validValue>
+      <validValue name="CURRENT" description="It was counted after the last change of the topology or of the reachable chunks, and is under three minutes old">1</validValue>
+      <validValue name="OUTDATED" description="It is older than that, or the first one has not arrived yet">2</validValue>
+      <validValue name="UNRESPONSIVE" description="The extent manager has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
+      <validValue name="NOT_SUPPORTED" description="The extent manager does not send spread reports">4</validValue>
+    </enum>
+    <enum name="StopMode" encodingType="uint8" sinceVersion="4" description="What a CheckStop does">
+      <validValue name="CHECK" description="Only asks; takes no lock and promises nothing">0</validValue>
+      <validValue name="LOCK" description="Takes or renews the stop lock, ends the maintenance of an earlier HOLD, and asks">1</validValue>
+      <validValue name="HOLD" description="Takes or renews the stop lock, puts the nodes into maintenance, and asks. The maintenance is undone unless the owner gets YES within 30 s">2</validValue>
+      <validValue name="RELEASE" description="Ends the check, the lock and the maintenance of this owner">3</validValue>
+    </enum>
+    <enum name="StopAnswer" encodingType="uint8" sinceVersion="4" description="Whether all readable data stays readable if a set of nodes stops">
+      <validValue name="NOT_KNOWN" description="An extent manager cannot answer, or has not within 30 s">0</validValue>
+      <validValue name="PENDING" description="Extent managers are counting; send the command again">1</validValue>
+      <validValue name="YES" description="It does">2</validValue>
+      <validValue name="NO" description="It does not">3</validValue>
+    </enum>
+    <enum name="StopBasis" encodingType="uint8" sinceVersion="4" description="What is known about the data of one extent manager on a set of nodes">
+      <validValue name="COUNTED" description="It has counted its extents for this check">0</validValue>
+      <validValue name="INFERRED" description="It does not count, and is safe by its sums: each extent has at most one segment there, may lose one, and misses none">1</validValue>
+      <validValue name="AWAITED" description="Its count, or its next heartbeat, has not arrived">2</validValue>
+      <validValue name="UNRESPONSIVE" description="It has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
+      <validValue name="NO_SPACE_REPORT" description="It has no space report in force, and may hold anything there">4</validValue>
+      <validValue name="TOO_OLD" description="It does not count and takes no moves, so it may be too old to report stale segments">5</validValue>
+      <validValue name="DEGRADED" description="It does not count, and has missing or stale segments">6</validValue>
+      <validValue name="SINGLE_SEGMENTS" description="It does not count, and may have extents of a single segment">7</validValue>
+      <validValue name="SEVERAL_SEGMENTS" description="It does not count, and an extent may have several segments in the set">8</validValue>
+      <validValue name="OTHERS_UNAVAILABLE" description="It does not count, and has data on other chunks that are not in service">9</validValue>
     </enum>
     <enum name="CommandKind" encodingType="uint8" description="Internal I/O whose slots are divided among extent managers">
       <validValue name="RECOVER" description="Rebuilding a missing segment">0</validValue>
@@ -281,6 +318,10 @@
       <validValue name="MOVE_LOWERS_SPREAD" sinceVersion="3" description="The segment stays: wherever it fits, it would share a zone, rack, brick or node with more segments of its extent than now">82</validValue>
       <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The chunks that should gain are too near to other segments of this extent; try another segment of the chunk">83</validValue>
       <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="The chunk has given enough for this plan, no chunk should gain, or balance is paused; drop what is left of its quota">84</validValue>
+      <validValue name="SPREAD_NOT_IMPROVED" sinceVersion="4" description="The segment stays: no chunk that would spread its extent better can take it and stay below HIGH_WATER_PPM">87</validValue>
+      <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
+      <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
+      <validValue name="UNKNOWN_DOMAIN" sinceVersion="4" description="No such zone, rack or brick; found: the id">90</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -317,6 +358,7 @@
       <validValue name="BALANCE_END_PPM" sinceVersion="3" description="Balance ends when no chunk is off its target by more than this share of the target, parts per million">31</validValue>
       <validValue name="MODE_STAY_MS" sinceVersion="3" description="The least time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
       <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks whose health score may be lowered at once, at least one chunk, parts per million; 0: poor disks are only reported">33</validValue>
+      <validValue name="BALANCE_WAITS_FOR_RECOVERY" sinceVersion="4" description="1: no segment is moved for balance in a pool while rebuilds can make progress there; 0: balance runs beside them">34</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -350,6 +392,12 @@
       <type name="tier" primitiveType="uint32" description="of these offering the tier"/>
       <type name="space" primitiveType="uint32" description="of these with the space"/>
       <type name="spread" primitiveType="uint32" description="of these neither excluded nor sharing a node, or what strict spread keeps apart, with a segment placed already"/>
+    </composite>
+    <composite name="Survival" description="Extents by how many failure domains of one level they can lose at once, in the worst case, and stay readable (16 bytes)">
+      <type name="none" primitiveType="uint32" description="Extents that survive no such loss"/>
+      <type name="one" primitiveType="uint32" description="Extents that survive any one, but not any two"/>
+      <type name="two" primitiveType="uint32" description="Extents that survive any two, but not any three"/>
+      <type name="more" primitiveType="uint32" description="Extents that survive any three"/>
     </composite>
   </types>
 
@@ -583,6 +631,7 @@
     <field name="failingSegments" id="27" type="uint32" presence="optional" sinceVersion="3" description="Segments whose copies fail again and again"/>
     <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Last destination of most of these"/>
     <field name="takesMoves" id="29" type="BooleanType" presence="optional" sinceVersion="3" description="It moves what the moves of the replies ask for. Not sent: it gets none"/>
+    <field name="reportsSpread" id="30" type="BooleanType" presence="optional" sinceVersion="4" description="It sends ReportSpread, so stop checks wait for its count"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -656,6 +705,7 @@
       <field name="preferZone" id="19" type="uint32" description="Zone that the extent prefers, as when it was allocated; 0: none"/>
       <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
       <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="The move is one of those that a heartbeat's reply asked for: it is granted only towards a chunk that should gain"/>
+      <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="What a move has to achieve, or be refused. Not sent: NONE"/>
       <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, silent ones too. A replica needs one that keeps alive, a shard k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
@@ -754,6 +804,33 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="ReportSpread" id="64" sinceVersion="4" description="What the extents of an extent manager survive, and its answers to the stop checks. Replaces its previous report; send one at least every minute">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="safetyVersion" id="2" type="int64" description="From the first page of the chunk listing that the counts rest on"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier with extents; pool 0 is the default pool">
+      <field name="pool" id="4" type="uint32" description="Pool id"/>
+      <field name="chunks" id="5" type="Survival" description="Extents by the chunks that they can lose. Only segments that are current and reachable count"/>
+      <field name="nodes" id="6" type="Survival" description="The same for nodes"/>
+      <field name="bricks" id="7" type="Survival" description="The same for bricks; a node without a brick counts as one"/>
+      <field name="racks" id="8" type="Survival" description="The same for racks"/>
+      <field name="zones" id="9" type="Survival" description="The same for zones"/>
+      <field name="unreadable" id="10" type="uint32" description="Extents with too few such segments to be read; they also count as surviving nothing"/>
+      <field name="degraded" id="11" type="uint32" description="Extents with a segment that is stale or unreachable"/>
+      <field name="movesWaiting" id="12" type="uint32" description="Extents that a move would spread better, and that wait for it"/>
+      <field name="movesRefused" id="13" type="uint32" description="Extents that a move would spread better, and whose last move was refused or failed"/>
+      <field name="movesDone" id="14" type="uint32" description="Segments moved for spread since the present repair began"/>
+      <field name="rebuilds" id="15" type="uint32" description="Segments whose rebuild runs or only waits for its turn"/>
+      <field name="tier" id="16" type="Tier" description="Tier"/>
+    </group>
+    <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
+      <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
+      <field name="unreadable" id="19" type="uint32" description="Readable extents with a segment in the set that would become unreadable. Stale segments, and those on unreachable chunks or in maintenance, do not count as copies"/>
+      <field name="unverified" id="20" type="uint32" description="Further extents that stay readable only if disks are intact that were not compared with the table since their restart"/>
+      <field name="lastCopy" id="21" type="uint32" description="Extents that would stay readable without any redundancy"/>
+      <field name="check" id="22" type="uint8" description="Number of the check, 0 to 7"/>
+    </group>
+  </sbe:message>
+
   <!-- Control, licence, configuration -->
 
   <sbe:message name="PauseRebalance" id="80" description="Stops or resumes migration for balance">
@@ -808,6 +885,18 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
     <field name="on" id="3" type="BooleanType" description="Leave it out, or take it in again"/>
+  </sbe:message>
+
+  <sbe:message name="CheckStop" id="88" sinceVersion="4" description="Asks the extent managers whether a set of nodes may stop. Idempotent: send it again to read the answer, and to renew the check. Only operators may take the lock">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="owner" id="2" type="int64" description="Any number but 0 that the caller has chosen, the same in all its commands"/>
+    <field name="durationMs" id="3" type="int64" description="How long from now the check, the lock and the maintenance last, milliseconds; at most 7 days, and without the lock one minute"/>
+    <field name="domain" id="4" type="uint32" description="All nodes of this zone, rack or brick belong to the set; 0: none"/>
+    <field name="mode" id="5" type="StopMode" description="What to do"/>
+    <field name="holder" id="6" type="Name" description="Who takes the lock, for other operators to read"/>
+    <group name="nodes" id="7" dimensionType="groupSizeEncoding" description="Further nodes of the set">
+      <field name="node" id="8" type="uint32" description="Node id"/>
+    </group>
   </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but in no state and no journal. -->
@@ -958,6 +1047,16 @@
     <field name="onlyAiling" id="4" type="BooleanType" description="Leave out those that are well"/>
   </sbe:message>
 
+  <sbe:message name="SpreadQuery" id="170" sinceVersion="4" description="What the data of each pool survives, by the current reports of the extent managers">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+  </sbe:message>
+
+  <sbe:message name="StopLockQuery" id="171" sinceVersion="4" description="Who holds the stop lock">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+  </sbe:message>
+
   <!-- Replies to commands -->
 
   <sbe:message name="CommandReply" id="200" description="Reply to every command that has no reply of its own">
@@ -1028,6 +1127,7 @@
     <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
     <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, what is left of earlier moves is void; 0: none"/>
     <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
+    <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -1103,6 +1203,20 @@
     <field name="pool" id="4" type="uint32" description="Pool id"/>
   </sbe:message>
 
+  <sbe:message name="CheckStopReply" id="211" sinceVersion="4" description="Reply to a CheckStop that was carried out">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="answer" id="2" type="StopAnswer" description="The answer as of now"/>
+    <field name="held" id="3" type="BooleanType" description="The owner has got YES for a HOLD of this set, and its nodes are in maintenance"/>
+    <group name="ems" id="4" dimensionType="groupSizeEncoding" description="The extent managers whose data may depend on the set">
+      <field name="example" id="5" type="int64" description="Id of one extent that would become unreadable"/>
+      <field name="em" id="6" type="uint32" description="Extent manager id"/>
+      <field name="unreadable" id="7" type="uint32" description="As in ReportSpread; 0 unless COUNTED"/>
+      <field name="unverified" id="8" type="uint32" description="As in ReportSpread"/>
+      <field name="lastCopy" id="9" type="uint32" description="As in ReportSpread"/>
+      <field name="basis" id="10" type="StopBasis" description="What is known"/>
+    </group>
+  </sbe:message>
+
   <!-- Replies to queries -->
 
   <sbe:message name="SpaceReply" id="250" description="Reply to SpaceQuery">
@@ -1141,6 +1255,8 @@
   <sbe:message name="ChunksReply" id="251" description="Reply to ChunksQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
+    <field name="safetyVersion" id="27" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
+    <field name="topologyVersion" id="28" type="int64" sinceVersion="4" description="Topology version"/>
     <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk">
       <field name="ip" id="4" type="IpAddress" description="Data IP"/>
       <field name="incarnation" id="5" type="int64" description="Known incarnation"/>
@@ -1165,6 +1281,10 @@
       <field name="readBytesPerSecond" id="24" type="uint64" presence="optional" sinceVersion="2" description="Read bandwidth, as it told last"/>
       <field name="writeBytesPerSecond" id="25" type="uint64" presence="optional" sinceVersion="2" description="Write bandwidth, as it told last"/>
       <field name="running" id="26" type="uint32" presence="optional" sinceVersion="2" description="Recovers, migrates, sinks and elevates that it runs, with those it was given since it told them"/>
+      <field name="zone" id="29" type="uint32" sinceVersion="4" description="Domain id of its zone"/>
+      <field name="rack" id="30" type="uint32" sinceVersion="4" description="Domain id of its rack"/>
+      <field name="brick" id="31" type="uint32" sinceVersion="4" description="Domain id of its brick; 0: none"/>
+      <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks whose set has its node: bit n for check n. Check 0 is that of the stop lock"/>
     </group>
   </sbe:message>
 
@@ -1221,6 +1341,8 @@
       <field name="refusedResult" id="45" type="ResultCode" presence="optional" sinceVersion="3" description="The refusal"/>
       <field name="refusedReason" id="46" type="Reason" presence="optional" sinceVersion="3" description="Its reason"/>
       <field name="chunkNarrowest" id="47" type="uint8" presence="optional" sinceVersion="3" description="Segments of the narrowest extent that it may have on the chunk that was asked for; 0: not known, or it has none"/>
+      <field name="spreadReport" id="48" type="SpreadReportState" presence="optional" sinceVersion="4" description="Whether its spread report can be relied on"/>
+      <field name="spreadReportAgeMs" id="49" type="int64" presence="optional" sinceVersion="4" description="Age of that report, milliseconds; -1: there is none"/>
     </group>
   </sbe:message>
 
@@ -1507,6 +1629,37 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="SpreadReply" id="270" sinceVersion="4" description="Reply to SpreadQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity or data: the sums of the current reports">
+      <field name="ageMs" id="4" type="int64" description="Age of the oldest of these reports, milliseconds"/>
+      <field name="pool" id="5" type="uint32" description="Pool id"/>
+      <field name="chunks" id="6" type="Survival" description="Extents by the chunks that they can lose. Only segments that are current and reachable count"/>
+      <field name="nodes" id="7" type="Survival" description="The same for nodes"/>
+      <field name="bricks" id="8" type="Survival" description="The same for bricks; a node without a brick counts as one"/>
+      <field name="racks" id="9" type="Survival" description="The same for racks"/>
+      <field name="zones" id="10" type="Survival" description="The same for zones"/>
+      <field name="unreadable" id="11" type="uint32" description="Extents with too few such segments to be read; they also count as surviving nothing"/>
+      <field name="degraded" id="12" type="uint32" description="Extents with a segment that is stale or unreachable"/>
+      <field name="movesWaiting" id="13" type="uint32" description="Extents that a move would spread better, and that wait for it"/>
+      <field name="movesRefused" id="14" type="uint32" description="Extents that a move would spread better, and whose last move was refused or failed"/>
+      <field name="movesDone" id="15" type="uint32" description="Segments moved for spread since the present repair began"/>
+      <field name="rebuilds" id="16" type="uint32" description="Segments whose rebuild runs or only waits for its turn"/>
+      <field name="tier" id="17" type="Tier" description="Tier"/>
+      <field name="known" id="18" type="BooleanType" description="Every extent manager with data there has a current report. Otherwise other extents may survive less"/>
+      <field name="repair" id="19" type="BalanceState" description="Whether poor spread is being repaired, or why not. EVEN: no report counts any; BLOCKED: all moves were refused"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="StopLockReply" id="271" sinceVersion="4" description="Reply to StopLockQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="owner" id="2" type="int64" description="Owner of the lock; 0: it is free"/>
+    <field name="leftMs" id="3" type="int64" description="Time until it expires, milliseconds"/>
+    <field name="nodes" id="4" type="uint32" description="Nodes that it keeps in maintenance"/>
+    <field name="holder" id="5" type="Name" description="Who took it"/>
+  </sbe:message>
+
   <!-- Events: pushed to sessions that they concern -->
 
   <sbe:message name="TopologyChanged" id="300" description="Pull the new map">
@@ -1554,6 +1707,11 @@
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
     <field name="preferred" id="3" type="uint32" description="Chunk to take over; 0: any; the chunk itself: it may take leases again"/>
+  </sbe:message>
+
+  <sbe:message name="SafetyChanged" id="307" sinceVersion="4" description="To extent managers: list the chunks, count and send ReportSpread again. The topology, the reachable chunks or a stop check has changed">
+    <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
+    <field name="safetyVersion" id="2" type="int64" description="Rises with each such change"/>
   </sbe:message>
 
   <!-- Entries that the host itself writes into the log -->

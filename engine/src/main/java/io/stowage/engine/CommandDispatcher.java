@@ -1,10 +1,56 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.CancelRemovalDecoder;
+import io.stowage.codecs.CheckStopDecoder;
+import io.stowage.codecs.ChunksHeardDecoder;
+import io.stowage.codecs.ClusterStartDecoder;
+import io.stowage.codecs.CompleteRemovalDecoder;
+import io.stowage.codecs.ConnectEmDecoder;
+import io.stowage.codecs.CreatePoolDecoder;
+import io.stowage.codecs.DeclareLostDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
 import io.stowage.codecs.FindPeersDecoder;
+import io.stowage.codecs.FreeForAllocationDecoder;
+import io.stowage.codecs.FreeForRepositionDecoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
+import io.stowage.codecs.IsolateDecoder;
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.LeaveOutOfBalanceDecoder;
+import io.stowage.codecs.MaintenanceDecoder;
+import io.stowage.codecs.MoveChunkDecoder;
+import io.stowage.codecs.MoveNodeDecoder;
+import io.stowage.codecs.PauseRebalanceDecoder;
+import io.stowage.codecs.RaiseChunkIdsDecoder;
+import io.stowage.codecs.RaiseLevelDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RebalanceWindowDecoder;
+import io.stowage.codecs.RegisterChunkDecoder;
+import io.stowage.codecs.RegisterNodeDecoder;
+import io.stowage.codecs.RemoveChunkDecoder;
+import io.stowage.codecs.RemoveChunksDecoder;
+import io.stowage.codecs.RemoveEmDecoder;
+import io.stowage.codecs.RemoveExtentsDecoder;
+import io.stowage.codecs.RemoveNodeDecoder;
+import io.stowage.codecs.RemovePoolDecoder;
+import io.stowage.codecs.RenameNodeDecoder;
+import io.stowage.codecs.ReportSpaceBeginDecoder;
+import io.stowage.codecs.ReportSpaceEndDecoder;
+import io.stowage.codecs.ReportSpaceRowsDecoder;
+import io.stowage.codecs.ReportSpreadDecoder;
+import io.stowage.codecs.ReserveForAllocationDecoder;
+import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SessionClosedDecoder;
+import io.stowage.codecs.SetConfigDecoder;
+import io.stowage.codecs.SetLicenceDecoder;
+import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.SpaceDeltaDecoder;
+import io.stowage.codecs.StartAfreshDecoder;
+import io.stowage.codecs.TickDecoder;
+import io.stowage.codecs.UpdateProvisionDecoder;
 import io.stowage.engine.balance.BalanceCommands;
 import io.stowage.engine.balance.BalancePlanner;
 import io.stowage.engine.balance.Modes;
@@ -55,8 +101,10 @@ import io.stowage.engine.space.ReservationSteps;
 import io.stowage.engine.space.Reservations;
 import io.stowage.engine.space.Settlement;
 import io.stowage.engine.space.SpaceAccounting;
+import io.stowage.engine.spread.SpreadCommands;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.stop.StopCommands;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.PoolCommands;
@@ -107,6 +155,8 @@ final class CommandDispatcher {
     private final BalancePlanner planner;
     private final BalanceCommands balanceCommands;
     private final Modes modes;
+    private final SpreadCommands spreadCommands;
+    private final StopCommands stopCommands;
     private final ChunkStates chunkStates;
     private final Placement placement;
     private final Speculation speculation;
@@ -162,7 +212,10 @@ final class CommandDispatcher {
         silenceWatch = new SilenceWatch(tables, chunkStates, isolationCommands, network);
         diskWatch = new DiskWatch(tables, candidates);
         senders = new ExtentManagers(tables.cluster, tables.ems, replies);
-        extentManagerCommands = new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, replies);
+        spreadCommands = new SpreadCommands(tables, senders, replies);
+        stopCommands = new StopCommands(tables, isolationCommands, replies);
+        extentManagerCommands =
+                new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, spreadCommands, replies);
         placement = new Placement(tables, candidates);
         speculation = new Speculation(tables.cluster, candidates, placement);
         final FunnelCount funnel = new FunnelCount(tables.chunks, candidates, placement);
@@ -206,6 +259,9 @@ final class CommandDispatcher {
 
     void dispatch(final CommandContext command) {
         apply(command);
+        if (tables.safety.takeRise()) {
+            spreadCommands.announce(command);
+        }
         speculation.forget();
     }
 
@@ -237,6 +293,7 @@ final class CommandDispatcher {
             case TickDecoder.TEMPLATE_ID -> {
                 tick.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
                 final long lastTickMs = tables.cluster.lastTickAtMs();
+                stopCommands.onTick(command);
                 silenceWatch.onTick(command);
                 if (tables.cluster.level() >= RulesLevel.V0_2) {
                     capabilities.onTick(command);
@@ -257,6 +314,7 @@ final class CommandDispatcher {
                     clusterCommands.raiseChunkIds(command);
                     places.doubtAll(command);
                     readiness.onRestore(command);
+                    tables.safety.outdateAll();
                 }
             }
             default -> refuseTemplate(command, templateId);
@@ -276,11 +334,15 @@ final class CommandDispatcher {
                 capabilities.forget();
             }
         }
+        if (before < RulesLevel.V0_4) {
+            tables.safety.outdateAll();
+        }
     }
 
     private void onSessionClosed(final long sessionId) {
         reports.discardOfSession(sessionId);
         if (sessionId == ALL_SESSIONS) {
+            spreadCommands.onRestart();
             senders.forgetSessions();
             accounting.forgetSessions();
         }
@@ -324,7 +386,10 @@ final class CommandDispatcher {
             case RegisterNodeDecoder.TEMPLATE_ID -> nodeCommands.registerNode(command);
             case MoveNodeDecoder.TEMPLATE_ID -> nodeCommands.moveNode(command);
             case RemoveNodeDecoder.TEMPLATE_ID -> nodeCommands.removeNode(command);
-            case MaintenanceDecoder.TEMPLATE_ID -> isolationCommands.maintenance(command);
+            case MaintenanceDecoder.TEMPLATE_ID -> {
+                isolationCommands.maintenance(command);
+                stopCommands.onMaintenance(command);
+            }
             case IsolateDecoder.TEMPLATE_ID -> isolationCommands.isolate(command);
             case DeclareLostDecoder.TEMPLATE_ID -> isolationCommands.declareLost(command);
             case RegisterChunkDecoder.TEMPLATE_ID -> registerChunk.registerChunk(command);
@@ -361,6 +426,8 @@ final class CommandDispatcher {
             case DiskGoneDecoder.TEMPLATE_ID -> diskGone.diskGone(command);
             case RemoveChunksDecoder.TEMPLATE_ID -> chunkCommands.removeChunks(command);
             case HoldCapabilityDecoder.TEMPLATE_ID -> capabilities.hold(command);
+            case ReportSpreadDecoder.TEMPLATE_ID -> spreadCommands.report(command);
+            case CheckStopDecoder.TEMPLATE_ID -> stopCommands.checkStop(command);
             default -> onBalanceCommand(command, templateId);
         }
     }

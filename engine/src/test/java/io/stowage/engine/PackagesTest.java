@@ -36,7 +36,10 @@ class PackagesTest {
             Map.entry("ChunkTable", List.of("chunk", "space", "cluster")),
             Map.entry(
                     "ExtentManagerTable",
-                    List.of("extentmanager", "command", "chunk", "space", "cluster", "slots", "balance")),
+                    List.of("extentmanager", "command", "chunk", "space", "cluster", "slots", "balance", "spread")),
+            Map.entry("SpreadTable", List.of("spread")),
+            Map.entry("StopCheckTable", List.of("stop")),
+            Map.entry("StopNodeTable", List.of("stop", "topology")),
             Map.entry("ChunkSpaceTable", List.of("space")),
             Map.entry("ReservationTable", List.of("space")),
             Map.entry("ReservedSpaceTable", List.of("space")),

@@ -131,6 +131,9 @@ public final class BalancePlanner {
             pools.run(pool, tier, Run.IS_RUNNING, 0);
         } else if (state == BalanceState.STARTING) {
             start(pool, tier);
+        } else if (BalanceRules.isYielding(state)) {
+            // Waiting for its turn is no stall.
+            pools.run(pool, tier, Run.MOVED_AT, steering.get(Field.OPEN_MS));
         }
         final boolean moves = !imbalance.isEven()
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);

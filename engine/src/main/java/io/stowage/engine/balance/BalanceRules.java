@@ -3,12 +3,14 @@ package io.stowage.engine.balance;
 import io.stowage.codecs.BalanceState;
 import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -31,6 +33,7 @@ public final class BalanceRules {
     private final PoolTable pools;
     private final ExtentManagerTable ems;
     private final ExtentManagerSilence silence;
+    private final SpreadReports reports;
 
     public BalanceRules(final Tables tables) {
         cluster = tables.cluster;
@@ -39,6 +42,7 @@ public final class BalanceRules {
         pools = tables.pools;
         ems = tables.ems;
         silence = new ExtentManagerSilence(tables);
+        reports = new SpreadReports(tables);
     }
 
     /** The state of a tier of a pool that is so far off. */
@@ -59,6 +63,11 @@ public final class BalanceRules {
             return BalanceState.NO_SLOTS;
         } else if (moversShare(nowMs) == 0) {
             return BalanceState.NO_MOVERS;
+        } else if (waitsForRecovery(pool, nowMs)) {
+            return BalanceState.WAITS_FOR_RECOVERY;
+        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM)
+                && reports.hasWaitingMoves(pool, tier, nowMs)) {
+            return BalanceState.WAITS_FOR_SPREAD;
         } else if (isRunning && !isStalled) {
             return BalanceState.RUNNING;
         } else if (!imbalance.canMove()) {
@@ -66,10 +75,36 @@ public final class BalanceRules {
         } else if (isStalled) {
             return BalanceState.BLOCKED;
         }
-        // A rack joins node by node: what went to the first would have to move again.
-        return nowMs - cluster.topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS)
-                ? BalanceState.STARTING
-                : BalanceState.TOPOLOGY_CHANGING;
+        return isTopologyStable(nowMs) ? BalanceState.STARTING : BalanceState.TOPOLOGY_CHANGING;
+    }
+
+    /** Whether a state is one of those in which balance yields to more urgent copies. */
+    public static boolean isYielding(final BalanceState state) {
+        return state == BalanceState.WAITS_FOR_RECOVERY || state == BalanceState.WAITS_FOR_SPREAD;
+    }
+
+    /** {@link BalanceState#RUNNING} if moves that repair spread are granted now, else why not. They ignore the window. */
+    public BalanceState spreadRepair(final long nowMs) {
+        if (steering.is(Field.IS_PAUSED)) {
+            return BalanceState.PAUSED;
+        } else if (cluster.reportsOwed() > 0) {
+            return BalanceState.REPORTS_OWED;
+        } else if (FreeSlots.moveShare(config) == 0) {
+            return BalanceState.NO_SLOTS;
+        }
+        return isTopologyStable(nowMs) ? BalanceState.RUNNING : BalanceState.TOPOLOGY_CHANGING;
+    }
+
+    /** A rack joins node by node: what went to the first would have to move again. */
+    private boolean isTopologyStable(final long nowMs) {
+        return nowMs - cluster.topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS);
+    }
+
+    /** Rebuilds change the loads that a plan relies on. */
+    boolean waitsForRecovery(final int pool, final long nowMs) {
+        return cluster.level() >= RulesLevel.V0_4
+                && config.value(Setting.BALANCE_WAITS_FOR_RECOVERY) != 0
+                && reports.isRebuilding(pool, nowMs);
     }
 
     /** For how long a run has been allowed to move; 0: there is none. */

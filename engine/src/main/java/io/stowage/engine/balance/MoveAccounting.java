@@ -1,5 +1,6 @@
 package io.stowage.engine.balance;
 
+import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.candidate.CandidateIndex;
@@ -56,7 +57,13 @@ public final class MoveAccounting {
     public boolean isWanted(final int chunk, final int tier, final long nowMs) {
         return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0
                 && plan.get(chunk, OfChunk.IS_LEFT_OUT) == 0
-                && rules.isOpen(nowMs);
+                && rules.isOpen(nowMs)
+                && !rules.waitsForRecovery(chunks.pool(chunk), nowMs);
+    }
+
+    /** Whether moves that repair spread are granted now. */
+    public boolean repairsSpread(final long nowMs) {
+        return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
     }
 
     /** A move for balance was answered. */

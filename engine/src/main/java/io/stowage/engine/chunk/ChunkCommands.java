@@ -22,6 +22,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
@@ -35,6 +36,7 @@ public final class ChunkCommands {
     private final NodeCommands nodeCommands;
     private final PoolTable pools;
     private final ChunkTable chunks;
+    private final SafetyVersion safety;
     private final DiskTable disks;
     private final ChunkStates states;
     private final SpaceAccounting accounting;
@@ -74,6 +76,7 @@ public final class ChunkCommands {
         nodes = tables.nodes;
         pools = tables.pools;
         chunks = tables.chunks;
+        safety = tables.safety;
         disks = tables.disks;
         this.topology = topology;
         this.nodeCommands = nodeCommands;
@@ -188,6 +191,7 @@ public final class ChunkCommands {
             pools.addChunks(chunks.pool(chunk), -1);
             pools.addChunks(pool, 1);
             chunks.pool(chunk, pool);
+            safety.outdateAll();
             candidates.invalidate();
             replies.send(command, ResultCode.OK);
         }

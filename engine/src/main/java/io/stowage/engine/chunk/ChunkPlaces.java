@@ -7,6 +7,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -16,6 +17,7 @@ public final class ChunkPlaces {
     static final int NOWHERE = 0;
 
     private final ChunkTable chunks;
+    private final SafetyVersion safety;
     private final NodeTable nodes;
     private final NodeHealthTable paths;
     private final ChunkStates states;
@@ -23,6 +25,7 @@ public final class ChunkPlaces {
 
     public ChunkPlaces(final Tables tables, final ChunkStates states, final IsolationCommands isolation) {
         chunks = tables.chunks;
+        safety = tables.safety;
         nodes = tables.nodes;
         paths = tables.nodeHealth;
         this.states = states;
@@ -71,10 +74,22 @@ public final class ChunkPlaces {
             nodes.addSilentChunks(chunks.node(chunk), -1);
             nodes.addSilentChunks(node, 1);
         }
+        if (node != chunks.node(chunk) && chunks.segments(chunk) > 0 && hasSegments(node)) {
+            safety.allowSharedNodes();
+        }
         leave(chunk);
         chunks.place(chunk, node, port);
         isolation.isolate(command, chunk, ChunkTable.MAINTENANCE_BIT | ChunkTable.NETWORK_BIT, false);
         join(command, chunk);
+    }
+
+    private boolean hasSegments(final int node) {
+        for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
+            if (chunks.segments(chunk) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Another disk is where that of a chunk was: its segments are missing at once, unless its node is being worked on. */

@@ -17,6 +17,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 
@@ -40,12 +41,14 @@ public final class ChunkStates {
     private final NodeTable nodes;
     private final CandidateIndex candidates;
     private final Troubles troubles;
+    private final SafetyVersion safety;
     private final Replies replies;
     private final ChunkStateChangedEncoder stateChanged = new ChunkStateChangedEncoder();
     private final LeaseOwnerHintEncoder leaseHint = new LeaseOwnerHintEncoder();
 
     public ChunkStates(final Tables tables, final CandidateIndex candidates, final Replies replies) {
         troubles = tables.troubles;
+        safety = tables.safety;
         cluster = tables.cluster;
         chunks = tables.chunks;
         nodes = tables.nodes;
@@ -67,6 +70,12 @@ public final class ChunkStates {
         }
         if (isAlive(health.value())) {
             troubles.settle(TroubleKind.DISK_GONE, chunks.id(chunk));
+        }
+        if (isAlive(old) != isAlive(health.value())) {
+            safety.outdateAll();
+        }
+        if (silence < 0) {
+            safety.awaitHeartbeats();
         }
         chunks.health(chunk, health.value());
         changed(command, chunk, wasEligible);
@@ -98,6 +107,9 @@ public final class ChunkStates {
         final boolean wasEligible = candidates.isEligible(chunk);
         if (old == 0 || bits == 0) {
             cluster.add(Count.ISOLATED, bits == 0 ? -1 : 1);
+        }
+        if ((bits & ~old & ChunkTable.MAINTENANCE_BIT) != 0) {
+            safety.outdateChecks();
         }
         chunks.isolation(chunk, bits);
         changed(command, chunk, wasEligible);

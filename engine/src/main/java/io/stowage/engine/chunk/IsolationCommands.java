@@ -47,7 +47,8 @@ public final class IsolationCommands {
         }
     }
 
-    void maintenance(final CommandContext command, final int node, final boolean on, final long untilMs) {
+    /** Sets the maintenance of a node, given by its row. */
+    public void maintenance(final CommandContext command, final int node, final boolean on, final long untilMs) {
         nodes.maintenance(node, on, untilMs);
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             isolate(command, chunk, ChunkTable.MAINTENANCE_BIT, on);

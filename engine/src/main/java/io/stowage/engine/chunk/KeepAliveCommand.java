@@ -20,6 +20,7 @@ import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -33,6 +34,7 @@ public final class KeepAliveCommand {
 
     private final ClusterTable cluster;
     private final ChunkTable chunks;
+    private final SafetyVersion safety;
     private final ChunkStates states;
     private final SpaceAccounting accounting;
     private final CandidateIndex candidates;
@@ -50,6 +52,7 @@ public final class KeepAliveCommand {
             final Replies replies) {
         cluster = tables.cluster;
         chunks = tables.chunks;
+        safety = tables.safety;
         paths = tables.nodeHealth;
         disk = new DiskFacts(tables);
         this.states = states;
@@ -172,6 +175,7 @@ public final class KeepAliveCommand {
         final long incarnation = command.header().incarnation();
         if (cluster.level() >= RulesLevel.V0_3 && incarnation != chunks.incarnation(chunk)) {
             paths.restarted(chunks.node(chunk), chunk, incarnation);
+            safety.outdateChecks();
         }
         chunks.incarnation(chunk, incarnation);
         chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, keepAlive.capabilities()));

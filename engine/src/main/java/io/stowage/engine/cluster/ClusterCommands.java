@@ -14,6 +14,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
@@ -23,6 +24,7 @@ import io.stowage.engine.state.UnknownLevelException;
 public final class ClusterCommands {
     private final ClusterTable cluster;
     private final ConfigTable config;
+    private final SafetyVersion safety;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateIndex candidates;
@@ -36,6 +38,7 @@ public final class ClusterCommands {
     public ClusterCommands(final Tables tables, final CandidateIndex candidates, final Replies replies) {
         cluster = tables.cluster;
         config = tables.config;
+        safety = tables.safety;
         chunks = tables.chunks;
         limits = tables.limits;
         this.candidates = candidates;
@@ -100,6 +103,9 @@ public final class ClusterCommands {
         } else if (value > setting.maximum()) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, setting.maximum(), value);
         } else {
+            if (setting == Setting.MIN_SPREAD && config.value(setting) == 0) {
+                safety.allowSharedNodes();
+            }
             config.value(setting, value);
             limits.rebuild(chunks);
             candidates.invalidate();

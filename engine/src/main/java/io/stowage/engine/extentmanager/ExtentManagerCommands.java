@@ -20,11 +20,13 @@ import io.stowage.engine.slots.Quotas;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.space.Readiness;
 import io.stowage.engine.space.Reports;
+import io.stowage.engine.spread.SpreadCommands;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
@@ -44,7 +46,9 @@ public final class ExtentManagerCommands {
     private final ExtentManagerSilence silence;
     private final MoveShares shares;
     private final Modes modes;
+    private final SpreadCommands spread;
     private final Troubles troubles;
+    private final SafetyVersion safety;
     private final Replies replies;
     private final ConnectEmDecoder connect = new ConnectEmDecoder();
     private final EmHeartbeatDecoder heartbeat = new EmHeartbeatDecoder();
@@ -59,7 +63,9 @@ public final class ExtentManagerCommands {
             final Reports reports,
             final Slots slots,
             final Quotas quotas,
+            final SpreadCommands spread,
             final Replies replies) {
+        this.spread = spread;
         cluster = tables.cluster;
         config = tables.config;
         ems = tables.ems;
@@ -67,6 +73,7 @@ public final class ExtentManagerCommands {
         shares = new MoveShares(tables);
         modes = new Modes(tables, replies);
         troubles = tables.troubles;
+        safety = tables.safety;
         this.senders = senders;
         this.readiness = readiness;
         this.reports = reports;
@@ -106,6 +113,7 @@ public final class ExtentManagerCommands {
             return;
         } else if (incarnation > ems.incarnation(em)) {
             reports.discard(em);
+            spread.forget(em);
             if (cluster.level() >= RulesLevel.V0_2) {
                 ems.leaveVersions(em);
                 quotas.restarted(em);
@@ -153,6 +161,9 @@ public final class ExtentManagerCommands {
             missing(em);
         }
         toldBy(command);
+        if (cluster.level() >= RulesLevel.V0_4) {
+            spread.onHeartbeat(em, heartbeat);
+        }
         note(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
         note(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
         note(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
@@ -168,6 +179,7 @@ public final class ExtentManagerCommands {
                 .drain(modes.drain())
                 .elevate(modes.elevate())
                 .plan(shares.plan())
+                .safetyVersion(safety.current())
                 .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
@@ -235,6 +247,7 @@ public final class ExtentManagerCommands {
             return;
         }
         reports.forget(em);
+        spread.forget(em);
         slots.forget(command, em);
         quotas.forget(em);
         readiness.settled(em);

@@ -43,6 +43,7 @@ public final class MoveChoice {
     private MovePurpose purpose = MovePurpose.OWN;
     private int source;
     private int tier;
+    private boolean isForSpread;
     private int awaited;
     private Reason refusal = Reason.NONE;
 
@@ -73,16 +74,7 @@ public final class MoveChoice {
      * @return row, or {@link RowTable#NONE}: then {@link #awaited} or {@link #refusal} says why, or else the placement.
      */
     public int choose(final PlacementRequest asked, final int from, final MovePurpose why) {
-        request = asked;
-        source = from;
-        purpose = why;
-        tier = SpaceClass.tier(asked.spaceClass());
-        awaited = RowTable.NONE;
-        refusal = Reason.NONE;
-        spread.clear(asked.pool(), RebuildHeadroom.nodesApart(config));
-        for (int i = 0; i < asked.existingCount(); i++) {
-            spread.add(asked.existing(i));
-        }
+        begin(asked, from, why);
         if (why != MovePurpose.BALANCE && isPreferredTaken()) {
             return withSlot(placement.place(asked.preferred(), TopologyOrder.NODE));
         }
@@ -95,6 +87,39 @@ public final class MoveChoice {
             return RowTable.NONE;
         }
         return why == MovePurpose.BALANCE ? refuseBalance() : placeAsAnyOther();
+    }
+
+    /** As {@link #choose}, but only a chunk that spreads the extent better and stays below high water: at the highest level at which there is one. */
+    public int chooseForSpread(final PlacementRequest asked, final int from) {
+        begin(asked, from, MovePurpose.OWN);
+        isForSpread = true;
+        for (int level = TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
+            if (!spread.isAlone(source, level)) {
+                allowKeepingSpread();
+                spread.improve(whole, source, level);
+                final int found = searchAllowed();
+                if (found != RowTable.NONE) {
+                    return placement.place(found, spread.level());
+                } else if (awaited != RowTable.NONE) {
+                    return RowTable.NONE;
+                }
+            }
+        }
+        return refuse(Reason.SPREAD_NOT_IMPROVED);
+    }
+
+    private void begin(final PlacementRequest asked, final int from, final MovePurpose why) {
+        isForSpread = false;
+        request = asked;
+        source = from;
+        purpose = why;
+        tier = SpaceClass.tier(asked.spaceClass());
+        awaited = RowTable.NONE;
+        refusal = Reason.NONE;
+        spread.clear(asked.pool(), RebuildHeadroom.nodesApart(config));
+        for (int i = 0; i < asked.existingCount(); i++) {
+            spread.add(asked.existing(i));
+        }
     }
 
     /** {@return the chunk that the move waits for, which lacks but a slot, or {@link RowTable#NONE}} */
@@ -116,11 +141,19 @@ public final class MoveChoice {
     }
 
     private int search() {
+        allowKeepingSpread();
+        return searchAllowed();
+    }
+
+    private void allowKeepingSpread() {
         allowed.begin(request);
         if (isZoneShort() && isInZone(source)) {
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
         }
         spread.keep(whole, source);
+    }
+
+    private int searchAllowed() {
         spread.first(whole);
         int found;
         do {
@@ -140,7 +173,7 @@ public final class MoveChoice {
         if (any != RowTable.NONE && doesGood(any)) {
             return withSlot(any);
         }
-        if (purpose != MovePurpose.OWN || free == RowTable.NONE || awaited != RowTable.NONE) {
+        if (purpose != MovePurpose.OWN || isForSpread || free == RowTable.NONE || awaited != RowTable.NONE) {
             return RowTable.NONE;
         }
         return isUphill(free) ? refuse(Reason.MOVE_UPHILL) : free;
@@ -211,6 +244,9 @@ public final class MoveChoice {
 
     /** Of a chunk that keeps the spread. */
     private boolean doesGood(final int chunk) {
+        if (isForSpread) {
+            return staysBelowHighWater(chunk);
+        }
         return purpose == MovePurpose.EVACUATION
                 || isDownhill(chunk)
                 || (purpose == MovePurpose.OWN && spread.meetsMore(source, chunk) && staysBelowHighWater(chunk));

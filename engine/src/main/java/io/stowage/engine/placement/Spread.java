@@ -184,12 +184,20 @@ final class Spread {
     /** Takes out the domains in which a segment would meet more of the others than it does on a chunk. */
     void keep(final Region allowed, final int chunk) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
-            know(at);
-            final int met = met(chunk, at);
-            for (int i = 0; i < count; i++) {
-                if (shares[at][domainOf[at][i]] > met) {
-                    allowed.exclude(startOf(at, i), endOf(at, i));
-                }
+            excludeBeyond(allowed, at, met(chunk, at));
+        }
+    }
+
+    /** Excludes the domains of a level in which a segment would not meet fewer of the others than it does on a chunk. */
+    void improve(final Region allowed, final int chunk, final int at) {
+        excludeBeyond(allowed, at, met(chunk, at) - 1);
+    }
+
+    private void excludeBeyond(final Region allowed, final int at, final int mostMet) {
+        know(at);
+        for (int i = 0; i < count; i++) {
+            if (shares[at][domainOf[at][i]] > mostMet) {
+                allowed.exclude(startOf(at, i), endOf(at, i));
             }
         }
     }

@@ -30,6 +30,9 @@ import java.util.function.IntPredicate;
 
 /** What balance would move, and why it runs or not: planned anew for each answer, so it looks at every chunk. */
 final class BalanceQueries {
+    /** The version of the schema that brought the states in which balance yields. */
+    private static final int YIELDING_SINCE_VERSION = 4;
+
     private final Replies replies;
     private final SteeringTable steering;
     private final PlanTable plan;
@@ -106,6 +109,7 @@ final class BalanceQueries {
         targets.find(pool, tier, isRemoving);
         imbalance.of(targets);
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
+        final boolean knowsYielding = rebalanceQuery.actingVersion() >= YIELDING_SINCE_VERSION;
         final long movedBytes = pools.run(pool, tier, Run.MOVED_BYTES);
         final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.underWay();
         time.find(leftBytes, movedBytes, rules.runningMs(pool, tier), imbalance.rounds(), rules.tailMs());
@@ -126,7 +130,7 @@ final class BalanceQueries {
                 .boundChunks(imbalance.boundChunks())
                 .leftOutChunks(imbalance.leftOutChunks())
                 .tier(Tier.get((short) tier))
-                .state(state);
+                .state(knowsYielding || !BalanceRules.isYielding(state) ? state : BalanceState.STARTING);
     }
 
     void targets(final CommandContext query) {

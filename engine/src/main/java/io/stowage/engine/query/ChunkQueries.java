@@ -17,9 +17,12 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
@@ -29,6 +32,9 @@ import java.util.function.IntPredicate;
 final class ChunkQueries {
     private final Replies replies;
     private final NodeTable nodes;
+    private final DomainTable domains;
+    private final StopNodeTable stopNodes;
+    private final SafetyVersion safety;
     private final PoolTable pools;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
@@ -44,6 +50,9 @@ final class ChunkQueries {
 
     ChunkQueries(final Tables tables, final Replies replies) {
         nodes = tables.nodes;
+        domains = tables.domains;
+        stopNodes = tables.stopNodes;
+        safety = tables.safety;
         pools = tables.pools;
         chunks = tables.chunks;
         space = tables.chunkSpace;
@@ -64,7 +73,7 @@ final class ChunkQueries {
                 isUsed);
         chunksReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(chunksReply.header(), query, ResultCode.OK, Reason.NONE);
-        chunksReply.next(page.next());
+        chunksReply.next(page.next()).safetyVersion(safety.current()).topologyVersion(cluster.topologyVersion());
         final ChunksReplyEncoder.RowsEncoder rows = chunksReply.rowsCount(page.count());
         silence.survey();
         for (int chunk = page.first(), left = page.count(); left > 0; chunk++) {
@@ -89,6 +98,10 @@ final class ChunkQueries {
                 .capabilities(chunks.capabilities(chunk))
                 .chunk(chunks.id(chunk))
                 .node(nodes.id(node))
+                .zone(domains.id(nodes.zone(node)))
+                .rack(domains.id(nodes.rack(node)))
+                .brick(nodes.brick(node) == RowTable.NONE ? 0 : domains.id(nodes.brick(node)))
+                .stopping((short) stopNodes.checks(node))
                 .pool(pools.id(chunks.pool(chunk)))
                 .port(chunks.port(chunk))
                 .adminState(AdminState.get((short) chunks.adminState(chunk)))

@@ -16,6 +16,7 @@ import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.spread.SpreadSums;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
@@ -25,6 +26,7 @@ import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
@@ -55,6 +57,7 @@ final class DrainQueries {
     private final boolean[] isTouched;
     private final IntPredicate leaves;
     private final IntPredicate isTold;
+    private final SpreadSums reported;
     private final Page page = new Page();
     private final DrainQueryDecoder drainQuery = new DrainQueryDecoder();
     private final DrainReplyEncoder drainReply = new DrainReplyEncoder();
@@ -76,6 +79,7 @@ final class DrainQueries {
         loads = tables.loads;
         order = index.order();
         this.replies = replies;
+        reported = new SpreadSums(tables);
         this.headroom = headroom;
         this.targets = targets;
         imbalance = new Imbalance(tables, index);
@@ -117,6 +121,7 @@ final class DrainQueries {
                 imbalance.of(targets);
                 headroom.measure(pool, tier, leaves);
                 encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
+                reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
                 left--;
             }
@@ -227,10 +232,10 @@ final class DrainQueries {
                 .places(places())
                 .racks(headroom.takers(RACK))
                 .zones(headroom.takers(ZONE))
-                .losableChunks(headroom.losable(CHUNK))
-                .losableNodes(headroom.losable(NODE))
-                .losableRacks(headroom.losable(RACK))
-                .losableZones(headroom.losable(ZONE))
+                .losableChunks(reported.losable(Level.CHUNK, headroom.losable(CHUNK)))
+                .losableNodes(reported.losable(Level.NODE, headroom.losable(NODE)))
+                .losableRacks(reported.losable(Level.RACK, headroom.losable(RACK)))
+                .losableZones(reported.losable(Level.ZONE, headroom.losable(ZONE)))
                 .fullestAfterPpm(imbalance.fullestAfterPpm())
                 .widest((short) headroom.widest())
                 .tier(Tier.get((short) tier))

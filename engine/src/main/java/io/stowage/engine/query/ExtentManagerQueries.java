@@ -12,6 +12,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
@@ -44,6 +45,7 @@ final class ExtentManagerQueries {
     private final ExtentWidthTable widths;
     private final ExtentManagerSilence silence;
     private final LeavingSegments leaving;
+    private final SpreadReports spreadReports;
     private final IntPredicate isUsed;
     private final Page page = new Page();
     private final EmsQueryDecoder emsQuery = new EmsQueryDecoder();
@@ -63,6 +65,7 @@ final class ExtentManagerQueries {
         widths = tables.extentWidths;
         silence = new ExtentManagerSilence(tables);
         leaving = new LeavingSegments(tables);
+        spreadReports = new SpreadReports(tables);
         this.replies = replies;
         isUsed = ems::isUsed;
     }
@@ -111,6 +114,8 @@ final class ExtentManagerQueries {
                         .chunkNarrowest((short) (chunk == RowTable.NONE ? 0 : narrowestOn(em, chunk)));
                 leaving.encode(rows, em);
                 encodeMoves(rows, em, query.timestampMs());
+                rows.spreadReport(spreadReports.state(em, query.timestampMs()))
+                        .spreadReportAgeMs(spreadReports.ageMs(em, query.timestampMs()));
                 left--;
             }
         }

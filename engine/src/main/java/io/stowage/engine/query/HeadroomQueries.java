@@ -11,6 +11,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.candidate.UsableRoom;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.spread.SpreadSums;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
@@ -19,6 +20,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -41,6 +43,7 @@ final class HeadroomQueries {
     private final HeadroomMeasure headroom;
     private final boolean[] hasCapacity;
     private final IntPredicate isTold;
+    private final SpreadSums reported;
     private final Page page = new Page();
     private final HeadroomQueryDecoder query = new HeadroomQueryDecoder();
     private final HeadroomReplyEncoder reply = new HeadroomReplyEncoder();
@@ -53,6 +56,7 @@ final class HeadroomQueries {
         space = tables.chunkSpace;
         widths = tables.extentWidths;
         this.replies = replies;
+        reported = new SpreadSums(tables);
         this.headroom = headroom;
         hasCapacity = new boolean[pools.capacity() * SpaceClass.TIERS];
         isTold = row -> hasCapacity[row];
@@ -68,6 +72,7 @@ final class HeadroomQueries {
         final HeadroomReplyEncoder.RowsEncoder rows = reply.rowsCount(page.count());
         for (int row = page.first(), left = page.count(); left > 0; row++) {
             if (hasCapacity[row]) {
+                reported.sum(row / SpaceClass.TIERS, row % SpaceClass.TIERS, command.timestampMs());
                 encode(rows.next(), row / SpaceClass.TIERS, row % SpaceClass.TIERS);
                 left--;
             }
@@ -105,11 +110,11 @@ final class HeadroomQueries {
                 .bricks(headroom.takers(BRICK))
                 .racks(headroom.takers(RACK))
                 .zones(headroom.takers(ZONE))
-                .losableChunks(headroom.losable(CHUNK))
-                .losableNodes(headroom.losable(NODE))
-                .losableBricks(headroom.losable(BRICK))
-                .losableRacks(headroom.losable(RACK))
-                .losableZones(headroom.losable(ZONE))
+                .losableChunks(reported.losable(Level.CHUNK, headroom.losable(CHUNK)))
+                .losableNodes(reported.losable(Level.NODE, headroom.losable(NODE)))
+                .losableBricks(reported.losable(Level.BRICK, headroom.losable(BRICK)))
+                .losableRacks(reported.losable(Level.RACK, headroom.losable(RACK)))
+                .losableZones(reported.losable(Level.ZONE, headroom.losable(ZONE)))
                 .tier(Tier.get((short) tier))
                 .kept(headroom.keptBytes() == 0 ? FailureDomain.NONE : domain)
                 .extentsOfTwo(headroom.extents(pool, tier, 2))

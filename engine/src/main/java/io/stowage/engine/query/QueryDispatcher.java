@@ -1,7 +1,29 @@
 package io.stowage.engine.query;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.ChunksQueryDecoder;
+import io.stowage.codecs.ConfigQueryDecoder;
+import io.stowage.codecs.DisksQueryDecoder;
+import io.stowage.codecs.DrainQueryDecoder;
+import io.stowage.codecs.EmsQueryDecoder;
+import io.stowage.codecs.HeadroomQueryDecoder;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
+import io.stowage.codecs.LicenceQueryDecoder;
+import io.stowage.codecs.MemberListQueryDecoder;
+import io.stowage.codecs.NodesQueryDecoder;
+import io.stowage.codecs.PoolsQueryDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RebalanceQueryDecoder;
+import io.stowage.codecs.RemovalQueryDecoder;
+import io.stowage.codecs.ReservationsQueryDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SpaceQueryDecoder;
+import io.stowage.codecs.SpreadQueryDecoder;
+import io.stowage.codecs.StateHashQueryDecoder;
+import io.stowage.codecs.StatusQueryDecoder;
+import io.stowage.codecs.StopLockQueryDecoder;
+import io.stowage.codecs.TargetsQueryDecoder;
+import io.stowage.codecs.TopologyQueryDecoder;
 import io.stowage.codecs.TroublesQueryDecoder;
 import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.CandidateIndex;
@@ -28,6 +50,8 @@ public final class QueryDispatcher {
     private final HeadroomQueries headroomQueries;
     private final BalanceQueries balanceQueries;
     private final DrainQueries drainQueries;
+    private final StopLockQueries stopLockQueries;
+    private final SpreadQueries spreadQueries;
     private final LeaseOwnerQueries leaseOwnerQueries;
     private final MemberListQueries memberListQueries;
     private final TroubleQueries troubleQueries;
@@ -45,6 +69,8 @@ public final class QueryDispatcher {
         headroomQueries = new HeadroomQueries(tables, replies, headroom);
         balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
         drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
+        spreadQueries = new SpreadQueries(tables, replies, candidates);
+        stopLockQueries = new StopLockQueries(tables, replies);
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
         troubleQueries = new TroubleQueries(tables, replies);
@@ -105,6 +131,14 @@ public final class QueryDispatcher {
             case TargetsQueryDecoder.TEMPLATE_ID -> balanceQueries.targets(query);
             case DrainQueryDecoder.TEMPLATE_ID -> drainQueries.drain(query);
             case RemovalQueryDecoder.TEMPLATE_ID -> drainQueries.removal(query);
+            default -> answerAboutSafety(query, templateId);
+        }
+    }
+
+    private void answerAboutSafety(final CommandContext query, final int templateId) {
+        switch (cluster.level() >= RulesLevel.V0_4 ? templateId : 0) {
+            case SpreadQueryDecoder.TEMPLATE_ID -> spreadQueries.spread(query);
+            case StopLockQueryDecoder.TEMPLATE_ID -> stopLockQueries.stopLock(query);
             default -> replies.send(query, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
         }
     }

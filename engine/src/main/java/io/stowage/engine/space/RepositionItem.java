@@ -2,6 +2,7 @@ package io.stowage.engine.space;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.MoveGoal;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionDecoder;
@@ -80,6 +81,9 @@ public final class RepositionItem extends ReservationItem {
     /** Null for a rebuild, and below level 3 of the rules. */
     private @Nullable MovePurpose purpose;
 
+    /** A move of the purpose {@link MovePurpose#OWN} that has to improve the spread. */
+    private boolean isForSpread;
+
     private int replace;
     private int urgency;
     private int spaceClass;
@@ -142,6 +146,9 @@ public final class RepositionItem extends ReservationItem {
         purpose = isMove && replace != RowTable.NONE && cluster.level() >= RulesLevel.V0_3
                 ? moves.purpose(replace, item.forBalance() == BooleanType.TRUE)
                 : null;
+        final MoveGoal goal = cluster.level() >= RulesLevel.V0_4 ? item.goal() : MoveGoal.NONE;
+        isForSpread = goal == MoveGoal.SPREAD && purpose != null && !chunks.isRemoving(replace);
+        purpose = isForSpread ? MovePurpose.OWN : purpose;
         urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
         // A segment must not find less room while its chunk lives than once that has died.
         final boolean protects = !isMove || (purpose != null && chunks.isRemoving(replace));
@@ -154,7 +161,7 @@ public final class RepositionItem extends ReservationItem {
         }
         final int zone = zoneId == 0 ? RowTable.NONE : domains.findById(DomainTable.ZONE, zoneId);
         request.preferZone(zone);
-        if (!enumsFit) {
+        if (!enumsFit || goal == MoveGoal.SBE_UNKNOWN) {
             refuse(ResultCode.MALFORMED, Reason.BAD_ENUM);
         } else if (!NominalSize.isResiliency(replicas, data, parity)) {
             final int segments = replicas + data + parity;
@@ -244,6 +251,8 @@ public final class RepositionItem extends ReservationItem {
         grant.begin(request.pool(), spaceClass, segmentBytes);
         if (purpose == MovePurpose.BALANCE && !moves.isWanted(replace, SpaceClass.tier(spaceClass), timestampMs)) {
             refuseMove(Reason.NOTHING_TO_BALANCE);
+        } else if (isForSpread && !moves.repairsSpread(timestampMs)) {
+            refuseMove(Reason.SPREAD_REPAIR_SUSPENDED);
         } else if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
             refuseForSources(em, timestampMs);
         } else if (sourceCount == 0) {
@@ -286,7 +295,7 @@ public final class RepositionItem extends ReservationItem {
         refuse(
                 switch (why) {
                     case MOVE_UPHILL -> ResultCode.NO_SPACE;
-                    case NOTHING_TO_BALANCE -> ResultCode.CONFLICT;
+                    case NOTHING_TO_BALANCE, SPREAD_REPAIR_SUSPENDED -> ResultCode.CONFLICT;
                     default -> ResultCode.NO_DOMAIN;
                 },
                 why);
@@ -360,6 +369,9 @@ public final class RepositionItem extends ReservationItem {
     private int choose() {
         placement.begin(request);
         placement.beginExtent();
+        if (isForSpread) {
+            return moveChoice.chooseForSpread(request, replace);
+        }
         return purpose == null ? placement.next() : moveChoice.choose(request, replace, purpose);
     }
 

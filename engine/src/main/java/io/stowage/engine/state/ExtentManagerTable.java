@@ -18,6 +18,8 @@ import io.stowage.engine.table.TableMemory;
  *  464 segments that it misses: at risk | one left | more left | waiting for a slot | for space | unrecoverable (level 3)       488 slots needed
  *  from level 3 on: 496 last seen, ms without Stowage's pauses                  504 number of its newest reposition that expired
  *  512 its {@link Mover} fields, 8 bytes each
+ *  from level 4 on:
+ *  576 its {@link Safety} fields, 8 bytes each; then for each stop check its {@link Answer} fields, 8 bytes each
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -49,7 +51,12 @@ public final class ExtentManagerTable extends RowTable {
     private static final int ALIVE_AT = SLOTS_NEEDED + Long.BYTES;
     private static final int EXPIRED_REPOSITION = ALIVE_AT + Long.BYTES;
     private static final int MOVER = EXPIRED_REPOSITION + Long.BYTES;
-    private static final int[] ROW_LENGTHS = {FIRST_REPOSITION, ALIVE_AT, MOVER + Mover.values().length * Long.BYTES};
+    private static final int SAFETY = MOVER + Mover.values().length * Long.BYTES;
+    private static final int ANSWERS = SAFETY + Safety.values().length * Long.BYTES;
+    private static final int ANSWER_STRIDE = Answer.values().length * Long.BYTES;
+    private static final int[] ROW_LENGTHS = {
+        FIRST_REPOSITION, ALIVE_AT, SAFETY, ANSWERS + StopCheckTable.CHECKS * ANSWER_STRIDE
+    };
 
     private final LongIndex byId;
 
@@ -210,6 +217,68 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + MOVER + field.ordinal() * Long.BYTES, value);
     }
 
+    /** What is known about the safety of an extent manager's data, from feature level 4 on. */
+    public enum Safety {
+        /** It sends spread reports. */
+        REPORTS_SPREAD,
+        /** The {@link SafetyVersion} that its spread report rests on; 0: this incarnation has sent none. */
+        REPORT_VERSION,
+        /** When that arrived, milliseconds of the log's clock. */
+        REPORT_AT,
+        /** A bit for each stop check that the report answers. */
+        ANSWERED_CHECKS,
+        /** It has sent a heartbeat since it started, and since an unresponsive chunk last came back. */
+        HAS_HEARTBEAT,
+        /** Its last heartbeat counted missing or stale segments. */
+        IS_DEGRADED,
+        /** By its last heartbeat, rebuilds can make progress. */
+        IS_REBUILDING,
+        /** Segments of one of its extents may share a node, whatever MIN_SPREAD is now. */
+        MAY_SHARE_NODES
+    }
+
+    public long safety(final int row, final Safety field) {
+        return buffer.getLong(offset(row) + SAFETY + field.ordinal() * Long.BYTES);
+    }
+
+    public boolean is(final int row, final Safety field) {
+        return safety(row, field) != 0;
+    }
+
+    public void safety(final int row, final Safety field, final long value) {
+        buffer.putLong(offset(row) + SAFETY + field.ordinal() * Long.BYTES, value);
+    }
+
+    public void safety(final int row, final Safety field, final boolean value) {
+        safety(row, field, value ? 1 : 0);
+    }
+
+    /** Its answer to a stop check, as in {@code ReportSpread}. */
+    public enum Answer {
+        EXAMPLE,
+        UNREADABLE,
+        UNVERIFIED,
+        LAST_COPY
+    }
+
+    public long answer(final int row, final int check, final Answer field) {
+        return buffer.getLong(offset(row) + ANSWERS + check * ANSWER_STRIDE + field.ordinal() * Long.BYTES);
+    }
+
+    public void answer(final int row, final int check, final Answer field, final long value) {
+        buffer.putLong(offset(row) + ANSWERS + check * ANSWER_STRIDE + field.ordinal() * Long.BYTES, value);
+    }
+
+    /** Whether it has segments or reservations, or may have some that the state does not show. */
+    public boolean hasData(final int row) {
+        return spaceRows(row) > 0 || pendingBytes(row) > 0 || lacksSpaceReport(row);
+    }
+
+    /** Whether what the state shows of its segments may be incomplete. */
+    public boolean lacksSpaceReport(final int row) {
+        return owesReport(row) || isOutdated(row);
+    }
+
     /** What its software can do: bits. */
     public long capabilities(final int row) {
         return buffer.getLong(offset(row) + CAPABILITIES);
@@ -281,7 +350,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putByte(offset(row) + OWES_REPORT, (byte) (owes ? 1 : 0));
     }
 
-    /** Whether its newest report is the one in the copy that the state was restored from. No decision reads it. */
+    /** Whether its newest report is the one in the copy that the state was restored from.  */
     public boolean isOutdated(final int row) {
         return buffer.getByte(offset(row) + OUTDATED) != 0;
     }

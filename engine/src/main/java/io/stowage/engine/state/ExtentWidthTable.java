@@ -107,6 +107,11 @@ public final class ExtentWidthTable extends RowTable {
         return buffer.getLong(offset(row) + VERSION);
     }
 
+    /** Segments of the narrowest extent that the extent manager may have there. */
+    public int narrowest(final int row) {
+        return Long.numberOfTrailingZeros(all(row));
+    }
+
     private long all(final int row) {
         return reported(row) | newest(row) | before(row);
     }

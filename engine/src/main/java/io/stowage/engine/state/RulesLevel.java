@@ -1,8 +1,10 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.LeaveOutOfBalanceDecoder;
 import io.stowage.codecs.RemoveChunksDecoder;
+import io.stowage.codecs.ReportSpreadDecoder;
 
 /**
  * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
@@ -34,7 +36,10 @@ public final class RulesLevel {
      */
     public static final int V0_3 = 3;
 
-    /** Version 0.4. */
+    /**
+     * Version 0.4. Extent managers report what their extents survive, and answer stop checks. Moves may have the goal of a better spread. Balance waits for
+     * rebuilds and for such moves.
+     */
     public static final int V0_4 = 4;
 
     /** The newest level that this program knows. */
@@ -76,6 +81,7 @@ public final class RulesLevel {
         return switch (templateId) {
             case DiskGoneDecoder.TEMPLATE_ID, LeaveOutOfBalanceDecoder.TEMPLATE_ID, RemoveChunksDecoder.TEMPLATE_ID ->
                 V0_3;
+            case ReportSpreadDecoder.TEMPLATE_ID, CheckStopDecoder.TEMPLATE_ID -> V0_4;
             default -> V0_1;
         };
     }

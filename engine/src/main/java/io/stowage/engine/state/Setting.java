@@ -69,7 +69,9 @@ public enum Setting {
     /** The least time before a mode is relaxed again, milliseconds. */
     MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3),
     /** Share of the chunks whose health score may be lowered at once, parts per million. */
-    DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3);
+    DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3),
+    /** 1: balance moves nothing in a pool while rebuilds can make progress there. */
+    BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, RulesLevel.V0_4);
 
     private static final Setting[] BY_CODE = byCode();
 

@@ -5,8 +5,10 @@ import io.stowage.engine.table.TableMemory;
 
 /** The one row of what steers the whole cluster: 8 bytes a field, in the order of the enum. It is there once something was set. */
 public final class SteeringTable extends RowTable {
-    /** The table came with the third level of the rules. */
-    private static final int[] ROW_LENGTHS = {0, 0, Field.values().length * Long.BYTES};
+    /** The table came with feature level 3. */
+    private static final int[] ROW_LENGTHS = {
+        0, 0, Field.SAFETY_CHANGES.ordinal() * Long.BYTES, Field.values().length * Long.BYTES
+    };
 
     /** Times are milliseconds of the clock without Stowage's own pauses. */
     public enum Field {
@@ -38,7 +40,10 @@ public final class SteeringTable extends RowTable {
         DRAIN_SINCE,
         /** 0: there is no PERFORMANCE tier; 1: allowed; 2: stopped. */
         ELEVATE,
-        ELEVATE_SINCE
+        ELEVATE_SINCE,
+        /** From feature level 4 on: how often the {@link SafetyVersion} has risen. */
+        SAFETY_CHANGES,
+        REPORTS_VALID_FROM
     }
 
     public SteeringTable(final TableMemory memory) {

@@ -47,6 +47,10 @@ public final class Tables implements AutoCloseable {
     public final PlanTable plan;
     public final NodeHealthTable nodeHealth;
     public final DiskTable disks;
+    public final SpreadTable spread;
+    public final StopCheckTable stopChecks;
+    public final StopNodeTable stopNodes;
+    public final SafetyVersion safety;
     public final ProbeRings rings;
     public final OpenReportTable openReports;
     public final StagedRowTable stagedRows;
@@ -79,6 +83,10 @@ public final class Tables implements AutoCloseable {
         plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
         disks = new DiskTable(memory, limit.chunks());
+        spread = new SpreadTable(memory, extentWidths.capacity());
+        stopChecks = new StopCheckTable(memory);
+        stopNodes = new StopNodeTable(memory, limit.nodes());
+        safety = new SafetyVersion(cluster, steering, stopChecks, ems);
         rings = new ProbeRings(cluster, nodes);
         openReports = new OpenReportTable(memory, limit.extentManagers());
         stagedRows = new StagedRowTable(memory, limit.stagedRows());
@@ -99,7 +107,10 @@ public final class Tables implements AutoCloseable {
                                 extentWidths,
                                 steering,
                                 plan,
-                                disks))
+                                disks,
+                                spread,
+                                stopChecks,
+                                stopNodes))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
@@ -141,6 +152,7 @@ public final class Tables implements AutoCloseable {
         other.plan.trimTo(other.chunks.highWater());
         other.disks.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
+        other.stopNodes.trimTo(other.nodes.highWater());
         final String tooLow = Stream.of(
                         tooLow("nodes", nodes, other.nodes),
                         tooLow("domains", domains, other.domains),

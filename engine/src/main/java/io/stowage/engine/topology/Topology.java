@@ -12,6 +12,8 @@ import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -24,6 +26,8 @@ public final class Topology {
     private final DomainTable domains;
     private final NodeTable nodes;
     private final NodeHealthTable paths;
+    private final StopNodeTable stopNodes;
+    private final SafetyVersion safety;
     private final CandidateIndex candidates;
     private final Replies replies;
     private final TopologyChangedEncoder topologyChanged = new TopologyChangedEncoder();
@@ -33,6 +37,8 @@ public final class Topology {
         domains = tables.domains;
         nodes = tables.nodes;
         paths = tables.nodeHealth;
+        stopNodes = tables.stopNodes;
+        safety = tables.safety;
         this.candidates = candidates;
         this.replies = replies;
     }
@@ -67,6 +73,7 @@ public final class Topology {
     void remove(final int node) {
         displace(node);
         paths.forget(node);
+        stopNodes.forget(node);
         nodes.remove(node);
         cluster.raiseNodeMapVersion();
     }
@@ -106,6 +113,7 @@ public final class Topology {
     /** Raises the topology version and tells everybody. */
     public void changed(final CommandContext command) {
         cluster.raiseTopologyVersion(command.timestampMs());
+        safety.outdateAll();
         candidates.invalidate();
         topologyChanged
                 .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())

@@ -1,5 +1,6 @@
 package io.stowage.server.session;
 
+import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.ChunkFramesDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.FindPeersDecoder;
@@ -24,9 +25,9 @@ import java.util.function.IntPredicate;
  * <table>
  * <caption>Roles and what they may send</caption>
  * <tr><th>role</th><th>commands</th><th>queries</th></tr>
- * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space</td><td>all</td></tr>
+ * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space, ReportSpread, CheckStop without the lock</td><td>all</td></tr>
  * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>none</td></tr>
- * <tr><td>SERVICE_MANAGER</td><td>SetLicence; SetMemberList, in a cluster</td><td>all</td></tr>
+ * <tr><td>SERVICE_MANAGER</td><td>SetLicence, CheckStop without the lock; SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
  * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, in a cluster</td><td>none</td></tr>
@@ -66,6 +67,9 @@ public final class Authorisation {
     /** Not for chunks: their machines are many, and need to know of nothing but their own space. */
     private static final int[] QUERIES = of(Templates::isQuery);
 
+    /** Whoever may query may ask whether nodes may stop. The engine gives the stop lock to operators alone. */
+    private static final int[] STOP_CHECKS = {CheckStopDecoder.TEMPLATE_ID};
+
     private final Map<Role, boolean[]> allowed = new EnumMap<>(Role.class);
     private final boolean[] known = new boolean[TEMPLATES];
     private final boolean operatorMayActForOthers;
@@ -78,9 +82,9 @@ public final class Authorisation {
      */
     public Authorisation(final boolean operatorMayActForOthers) {
         this.operatorMayActForOthers = operatorMayActForOthers;
-        allow(Role.EXTENT_MANAGER, OF_EXTENT_MANAGERS, QUERIES);
+        allow(Role.EXTENT_MANAGER, OF_EXTENT_MANAGERS, QUERIES, STOP_CHECKS);
         allow(Role.CHUNK, OF_CHUNKS);
-        allow(Role.SERVICE_MANAGER, OF_SERVICE_MANAGERS, QUERIES);
+        allow(Role.SERVICE_MANAGER, OF_SERVICE_MANAGERS, QUERIES, STOP_CHECKS);
         allow(Role.OPERATOR, OF_OPERATORS, QUERIES);
         if (operatorMayActForOthers) {
             allow(Role.OPERATOR, OF_EXTENT_MANAGERS, OF_CHUNKS);

@@ -22,7 +22,7 @@ class AuthorisationTest {
     @Test
     void shouldLetExtentManagersSendTheirOwn() {
         assertThat(commandsOf(Role.EXTENT_MANAGER, true))
-                .containsExactly(50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63);
+                .containsExactly(50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 88);
     }
 
     @Test
@@ -32,7 +32,7 @@ class AuthorisationTest {
 
     @Test
     void shouldLetTheServiceManagerSendItsOwn() {
-        assertThat(commandsOf(Role.SERVICE_MANAGER, true)).containsExactly(84, 85);
+        assertThat(commandsOf(Role.SERVICE_MANAGER, true)).containsExactly(84, 85, 88);
     }
 
     @Test
@@ -43,9 +43,10 @@ class AuthorisationTest {
     @Test
     void shouldKeepTheOperatorFromOthersCommandsWhereItMayNot() {
         assertThat(commandsOf(Role.OPERATOR, false))
-                .doesNotContainAnyElementsOf(commandsOf(Role.EXTENT_MANAGER, true))
+                .doesNotContainAnyElementsOf(ofSchema(52, 79))
+                .doesNotContain(50)
                 .doesNotContain(KeepAliveDecoder.TEMPLATE_ID)
-                .hasSize(COMMANDS.size() - commandsOf(Role.EXTENT_MANAGER, true).size() - 2);
+                .hasSize(COMMANDS.size() - commandsOf(Role.EXTENT_MANAGER, true).size() - 1);
     }
 
     @Test

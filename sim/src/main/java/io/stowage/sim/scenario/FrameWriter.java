@@ -108,7 +108,11 @@ final class FrameWriter {
                 buffer.putLong(offset, ip.high(), ORDER);
                 buffer.putLong(offset + Long.BYTES, ip.low(), ORDER);
             }
-            case OBJECT -> throw new IllegalStateException("no line has the composite " + name);
+            case OBJECT -> {
+                final Fields members = fields.object(
+                        name, field.members().stream().map(SchemaField::name).toList());
+                field.members().forEach(member -> put(member, members, offset + member.offset()));
+            }
         }
     }
 

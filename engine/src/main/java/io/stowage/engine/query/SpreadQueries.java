@@ -1,0 +1,165 @@
+package io.stowage.engine.query;
+
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SpreadQueryDecoder;
+import io.stowage.codecs.SpreadReplyEncoder;
+import io.stowage.codecs.SurvivalEncoder;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.Limits;
+import io.stowage.engine.balance.BalanceRules;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.spread.SpreadReports;
+import io.stowage.engine.spread.SpreadSums;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.SpreadTable.Count;
+import io.stowage.engine.state.SpreadTable.Level;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+
+/** What the data of each pool survives, and whether that is known for all of it. */
+final class SpreadQueries {
+    private final Tables tables;
+    private final Replies replies;
+    private final CandidateIndex index;
+    private final SpreadReports reports;
+    private final SpreadSums sums;
+    private final BalanceRules rules;
+
+    /** By pool row and tier: whether an extent manager without a current report has data there. */
+    private final boolean[] isUnreported;
+
+    private final IntPredicate isListed = this::isListed;
+    private final Page page = new Page();
+    private final SpreadQueryDecoder query = new SpreadQueryDecoder();
+    private final SpreadReplyEncoder reply = new SpreadReplyEncoder();
+    private long nowMs;
+
+    SpreadQueries(final Tables tables, final Replies replies, final CandidateIndex index) {
+        this.tables = tables;
+        this.replies = replies;
+        this.index = index;
+        reports = new SpreadReports(tables);
+        sums = new SpreadSums(tables);
+        rules = new BalanceRules(tables);
+        isUnreported = new boolean[tables.pools.capacity() * SpaceClass.TIERS];
+    }
+
+    void spread(final CommandContext command) {
+        query.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        nowMs = command.timestampMs();
+        index.prepare();
+        findUnreported();
+        page.lay(query.after(), query.pageSize(), SpreadReplyEncoder.RowsEncoder.sbeBlockLength(), places(), isListed);
+        reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
+        final SpreadReplyEncoder.RowsEncoder rows = reply.next(page.next()).rowsCount(page.count());
+        for (int place = page.first(), left = page.count(); left > 0; place++) {
+            if (isListed(place)) {
+                encode(rows.next(), place);
+                left--;
+            }
+        }
+        replies.send(command, reply.encodedLength());
+    }
+
+    private int places() {
+        return tables.pools.highWater() * SpaceClass.TIERS;
+    }
+
+    private boolean isListed(final int place) {
+        if (!tables.pools.isUsed(place / SpaceClass.TIERS)) {
+            return false;
+        }
+        sums.sum(place / SpaceClass.TIERS, place % SpaceClass.TIERS, nowMs);
+        return hasCapacity(place) || isUnreported[place] || sums.get(Count.DEGRADED) > 0;
+    }
+
+    private boolean hasCapacity(final int place) {
+        return index.fill().capacity(place / SpaceClass.TIERS, place % SpaceClass.TIERS) > 0;
+    }
+
+    private void findUnreported() {
+        Arrays.fill(isUnreported, false);
+        final ExtentManagerTable ems = tables.ems;
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em) && ems.hasData(em) && !reports.isCurrent(em, nowMs) && !markKnownPlaces(em)) {
+                markHoldings(em);
+            }
+        }
+    }
+
+    /** Marks what is known without a walk over its rows. True if that covers all places, as it does in most clusters. */
+    private boolean markKnownPlaces(final int em) {
+        boolean isAllMarked = true;
+        for (int place = 0; place < places(); place++) {
+            isUnreported[place] |=
+                    tables.extentWidths.find(em, place / SpaceClass.TIERS, place % SpaceClass.TIERS) != RowTable.NONE
+                            || (tables.ems.lacksSpaceReport(em) && hasCapacity(place));
+            isAllMarked &= isUnreported[place] || !hasCapacity(place);
+        }
+        return isAllMarked;
+    }
+
+    private void markHoldings(final int em) {
+        final SpaceRowTable rows = tables.spaceRows;
+        for (int row = tables.ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
+            mark(rows.chunk(row), rows.spaceClass(row));
+        }
+        final ReservationTable reserved = tables.reservations;
+        for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
+            for (int row = tables.ems.firstReservation(em, slot); row != RowTable.NONE; row = reserved.next(row)) {
+                mark(reserved.chunk(row), reserved.spaceClass(row));
+            }
+        }
+    }
+
+    private void mark(final int chunk, final int spaceClass) {
+        isUnreported[tables.chunks.pool(chunk) * SpaceClass.TIERS + SpaceClass.tier(spaceClass)] = true;
+    }
+
+    private void encode(final SpreadReplyEncoder.RowsEncoder row, final int place) {
+        final int pool = place / SpaceClass.TIERS;
+        final int tier = place % SpaceClass.TIERS;
+        sums.sum(pool, tier, nowMs);
+        row.ageMs(sums.oldestAgeMs()).pool(tables.pools.id(pool));
+        encode(row.chunks(), Level.CHUNK);
+        encode(row.nodes(), Level.NODE);
+        encode(row.bricks(), Level.BRICK);
+        encode(row.racks(), Level.RACK);
+        encode(row.zones(), Level.ZONE);
+        row.unreadable(sums.get(Count.UNREADABLE))
+                .degraded(sums.get(Count.DEGRADED))
+                .movesWaiting(sums.get(Count.MOVES_WAITING))
+                .movesRefused(sums.get(Count.MOVES_REFUSED))
+                .movesDone(sums.get(Count.MOVES_DONE))
+                .rebuilds(sums.get(Count.REBUILDS))
+                .tier(Tier.get((short) tier))
+                .known(isUnreported[place] ? BooleanType.FALSE : BooleanType.TRUE)
+                .repair(repairState());
+    }
+
+    private BalanceState repairState() {
+        if (sums.get(Count.MOVES_WAITING) + sums.get(Count.MOVES_REFUSED) == 0) {
+            return BalanceState.EVEN;
+        }
+        final BalanceState state = rules.spreadRepair(nowMs);
+        return state == BalanceState.RUNNING && sums.get(Count.MOVES_WAITING) == 0 ? BalanceState.BLOCKED : state;
+    }
+
+    private void encode(final SurvivalEncoder extents, final Level level) {
+        extents.none(sums.survival(level, 0))
+                .one(sums.survival(level, 1))
+                .two(sums.survival(level, 2))
+                .more(sums.survival(level, 3));
+    }
+}

@@ -1,0 +1,115 @@
+package io.stowage.engine.spread;
+
+import io.stowage.codecs.SpreadReportState;
+import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Safety;
+import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpreadTable;
+import io.stowage.engine.state.SpreadTable.Count;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/** Which spread reports can be relied on, and what they mean for balance. */
+public final class SpreadReports {
+    private static final long MAX_AGE_MS = 180_000;
+
+    private final ExtentManagerTable ems;
+    private final PoolTable pools;
+    private final SpreadTable spread;
+    private final ExtentWidthTable widths;
+    private final SafetyVersion safety;
+    private final ExtentManagerSilence silence;
+
+    public SpreadReports(final Tables tables) {
+        ems = tables.ems;
+        pools = tables.pools;
+        spread = tables.spread;
+        widths = tables.extentWidths;
+        safety = tables.safety;
+        silence = new ExtentManagerSilence(tables);
+    }
+
+    public SpreadReportState state(final int em, final long nowMs) {
+        if (isCurrent(em, nowMs)) {
+            return SpreadReportState.CURRENT;
+        } else if (!ems.hasData(em)) {
+            return SpreadReportState.NO_DATA;
+        } else if (!ems.is(em, Safety.REPORTS_SPREAD)) {
+            return SpreadReportState.NOT_SUPPORTED;
+        }
+        return isUnresponsive(em, nowMs) ? SpreadReportState.UNRESPONSIVE : SpreadReportState.OUTDATED;
+    }
+
+    public boolean isCurrent(final int em, final long nowMs) {
+        return isCurrentSince(em, safety.reportsValidFrom(), nowMs);
+    }
+
+    /** Whether an extent manager has a recent report that rests on a safety version or a later one. */
+    public boolean isCurrentSince(final int em, final long version, final long nowMs) {
+        final long ageMs = ageMs(em, nowMs);
+        return ems.safety(em, Safety.REPORT_VERSION) >= version
+                && ageMs >= 0
+                && ageMs < MAX_AGE_MS
+                && !isUnresponsive(em, nowMs);
+    }
+
+    /** {@return -1 if there is no report, or the clock was set back behind it} */
+    public long ageMs(final int em, final long nowMs) {
+        return ems.is(em, Safety.REPORT_VERSION) ? Math.max(-1, nowMs - ems.safety(em, Safety.REPORT_AT)) : -1;
+    }
+
+    public boolean isUnresponsive(final int em, final long nowMs) {
+        return silence.silentMs(em, nowMs) > 0;
+    }
+
+    /** Whether a current report counts extents in a tier of a pool that wait for a move to spread them better. */
+    public boolean hasWaitingMoves(final int pool, final int tier, final long nowMs) {
+        return isCounted(pool, tier, Count.MOVES_WAITING, nowMs);
+    }
+
+    /** Whether rebuilds can make progress in a pool. A heartbeat names no pool, so without a current report it counts wherever its sender may have data. */
+    public boolean isRebuilding(final int pool, final long nowMs) {
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em)
+                    && ems.is(em, Safety.IS_REBUILDING)
+                    && !isCurrent(em, nowMs)
+                    && !isUnresponsive(em, nowMs)
+                    && (hasExtents(em, pool) || !hasExtentsInAnyPool(em))) {
+                return true;
+            }
+        }
+        return isCounted(pool, SpaceClass.CAPACITY, Count.REBUILDS, nowMs)
+                || isCounted(pool, SpaceClass.PERFORMANCE, Count.REBUILDS, nowMs);
+    }
+
+    private boolean hasExtentsInAnyPool(final int em) {
+        for (int pool = 0; pool < pools.highWater(); pool++) {
+            if (hasExtents(em, pool)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasExtents(final int em, final int pool) {
+        return widths.find(em, pool, SpaceClass.CAPACITY) != RowTable.NONE
+                || widths.find(em, pool, SpaceClass.PERFORMANCE) != RowTable.NONE;
+    }
+
+    private boolean isCounted(final int pool, final int tier, final Count count, final long nowMs) {
+        for (int row = 0; row < spread.highWater(); row++) {
+            if (spread.get(row, count) > 0 && isCurrentRow(row, pool, tier, nowMs)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isCurrentRow(final int row, final int pool, final int tier, final long nowMs) {
+        return spread.poolId(row) == pools.id(pool) && spread.tier(row) == tier && isCurrent(spread.em(row), nowMs);
+    }
+}

@@ -1,0 +1,100 @@
+package io.stowage.engine.state;
+
+import io.stowage.engine.table.RowTable;
+import io.stowage.engine.table.TableMemory;
+import org.agrona.BitUtil;
+
+/**
+ * The latest spread report of each extent manager: one row for each pool and tier in which it has extents. The table is small, and is searched row by row.
+ *
+ * <pre>
+ *  0 em row   4 pool id: 0 in a free row   8 tier   12 survival: 4 counts for each {@link Level}   92 one count for each {@link Count}
+ * </pre>
+ */
+public final class SpreadTable extends RowTable {
+    /** Counts of a level: extents that survive the loss of 0, 1, 2, and 3 or more domains. */
+    public static final int LOSSES = 4;
+
+    private static final int EM = 0;
+    private static final int POOL = EM + Integer.BYTES;
+    private static final int TIER = POOL + Integer.BYTES;
+    private static final int SURVIVAL = TIER + Integer.BYTES;
+    private static final int COUNTS = SURVIVAL + Level.values().length * LOSSES * Integer.BYTES;
+    private static final int STRIDE = BitUtil.align(COUNTS + Count.values().length * Integer.BYTES, Long.BYTES);
+
+    /** The table came with feature level 4. */
+    private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
+
+    /** Levels of failure domains. */
+    public enum Level {
+        CHUNK,
+        NODE,
+        BRICK,
+        RACK,
+        ZONE
+    }
+
+    /** The other counts of a row, as in {@code ReportSpread}. */
+    public enum Count {
+        UNREADABLE,
+        DEGRADED,
+        MOVES_WAITING,
+        MOVES_REFUSED,
+        MOVES_DONE,
+        REBUILDS
+    }
+
+    public SpreadTable(final TableMemory memory, final int capacity) {
+        super(memory, "spread", ROW_LENGTHS, capacity);
+    }
+
+    /** {@return a row of zero counts; the table must not be full} */
+    public int create(final int em, final int poolId, final int tier) {
+        final int row = take();
+        buffer.putInt(offset(row) + EM, em);
+        buffer.putInt(offset(row) + POOL, poolId);
+        buffer.putInt(offset(row) + TIER, tier);
+        return row;
+    }
+
+    /** Removes all rows of an extent manager. */
+    public void removeAll(final int em) {
+        for (int row = highWater() - 1; row >= 0; row--) {
+            if (poolId(row) != 0 && em(row) == em) {
+                give(row);
+            }
+        }
+    }
+
+    public int em(final int row) {
+        return buffer.getInt(offset(row) + EM);
+    }
+
+    public int poolId(final int row) {
+        return buffer.getInt(offset(row) + POOL);
+    }
+
+    public int tier(final int row) {
+        return buffer.getInt(offset(row) + TIER);
+    }
+
+    public long survival(final int row, final Level level, final int losses) {
+        return Integer.toUnsignedLong(buffer.getInt(survivalOffset(row, level, losses)));
+    }
+
+    public void survival(final int row, final Level level, final int losses, final long extents) {
+        buffer.putInt(survivalOffset(row, level, losses), (int) extents);
+    }
+
+    public long get(final int row, final Count count) {
+        return Integer.toUnsignedLong(buffer.getInt(offset(row) + COUNTS + count.ordinal() * Integer.BYTES));
+    }
+
+    public void set(final int row, final Count count, final long value) {
+        buffer.putInt(offset(row) + COUNTS + count.ordinal() * Integer.BYTES, (int) value);
+    }
+
+    private int survivalOffset(final int row, final Level level, final int losses) {
+        return offset(row) + SURVIVAL + (level.ordinal() * LOSSES + losses) * Integer.BYTES;
+    }
+}

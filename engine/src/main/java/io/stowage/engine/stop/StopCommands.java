@@ -1,0 +1,270 @@
+package io.stowage.engine.stop;
+
+import static io.stowage.engine.state.StopCheckTable.CHECKS;
+import static io.stowage.engine.state.StopCheckTable.LOCK;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CheckStopDecoder;
+import io.stowage.codecs.CheckStopReplyEncoder;
+import io.stowage.codecs.MaintenanceDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import io.stowage.engine.chunk.IsolationCommands;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.Names;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.StopCheckTable;
+import io.stowage.engine.state.StopCheckTable.Field;
+import io.stowage.engine.state.StopNodeTable;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/**
+ * Stop checks and the stop lock. An owner has one check at a time, and repeats its command to read the answer and to renew it.
+ *
+ * <pre>
+ *  free --LOCK--&gt; locked --HOLD--&gt; holding --answered YES--&gt; confirmed
+ *                   ^-- another answer, no YES for 30 s --+              |
+ *                   ^-- LOCK, or HOLD of another set ---------------------+
+ *  any --RELEASE, the deadline, an operator ends the maintenance of the last held node--&gt; free
+ * </pre>
+ */
+public final class StopCommands {
+    private static final long MAX_LOCK_MS = 7L * 86_400_000;
+    private static final long MAX_CHECK_MS = 60_000;
+    private static final long GRACE_MS = 5_000;
+
+    private final NodeTable nodes;
+    private final DomainTable domains;
+    private final StopCheckTable checks;
+    private final StopNodeTable sets;
+    private final SafetyVersion safety;
+    private final HeldMaintenance maintenance;
+    private final StopVerdict verdict;
+    private final Replies replies;
+
+    /** By row: the set of the command at hand. */
+    private final boolean[] isNamed;
+
+    private final CheckStopDecoder request = new CheckStopDecoder();
+    private final MaintenanceDecoder ownMaintenance = new MaintenanceDecoder();
+    private final CheckStopReplyEncoder reply = new CheckStopReplyEncoder();
+
+    public StopCommands(final Tables tables, final IsolationCommands isolation, final Replies replies) {
+        nodes = tables.nodes;
+        domains = tables.domains;
+        checks = tables.stopChecks;
+        sets = tables.stopNodes;
+        safety = tables.safety;
+        maintenance = new HeldMaintenance(tables, isolation);
+        verdict = new StopVerdict(tables);
+        this.replies = replies;
+        isNamed = new boolean[nodes.capacity()];
+    }
+
+    public void checkStop(final CommandContext command) {
+        request.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final StopMode mode = request.mode();
+        final long owner = request.owner();
+        final int own = find(owner);
+        final boolean locks = mode == StopMode.LOCK || mode == StopMode.HOLD;
+        if (mode == StopMode.SBE_UNKNOWN || mode == StopMode.NULL_VAL) {
+            replies.send(command, ResultCode.MALFORMED, Reason.BAD_ENUM, 0, request.modeRaw());
+        } else if (owner == 0) {
+            replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 1, 0);
+        } else if ((locks || own == LOCK) && command.header().role() != Role.OPERATOR) {
+            replies.send(command, ResultCode.NOT_AUTHORISED, Reason.NONE, 0, CheckStopDecoder.TEMPLATE_ID);
+        } else if (mode == StopMode.RELEASE) {
+            if (own != RowTable.NONE) {
+                end(command, own);
+            }
+            replies.send(command, ResultCode.OK);
+        } else if (locks ? own != LOCK && checks.is(LOCK, Field.OWNER) : own == LOCK) {
+            replies.send(
+                    command,
+                    ResultCode.CONFLICT,
+                    Reason.STOP_LOCK_HELD,
+                    checks.get(LOCK, Field.OWNER),
+                    Math.max(0, checks.get(LOCK, Field.DEADLINE) - command.timestampMs()));
+        } else if (isValid(command, locks ? MAX_LOCK_MS : MAX_CHECK_MS) && readSet(command)) {
+            final int check = locks ? LOCK : own == RowTable.NONE ? freeCheck() : own;
+            if (check == RowTable.NONE) {
+                replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, CHECKS - 1, CHECKS - 1);
+                return;
+            }
+            if (own != RowTable.NONE && own != check) {
+                end(command, own);
+            }
+            ask(command, check, mode == StopMode.HOLD);
+            answer(command, check);
+        }
+    }
+
+    private boolean isValid(final CommandContext command, final long maxMs) {
+        final long durationMs = request.durationMs();
+        if (durationMs < 1 || durationMs > maxMs) {
+            replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, durationMs < 1 ? 1 : maxMs, durationMs);
+            return false;
+        } else if (!Names.isWellFormed(command.buffer(), holderOffset(command))
+                || !Names.isPrintable(command.buffer(), holderOffset(command))) {
+            replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
+            return false;
+        }
+        return true;
+    }
+
+    private static int holderOffset(final CommandContext command) {
+        return command.messageOffset() + CheckStopDecoder.holderEncodingOffset();
+    }
+
+    /** False after a refusal was sent. */
+    private boolean readSet(final CommandContext command) {
+        final int domain = (int) request.domain();
+        boolean isDomainKnown = domain == 0;
+        for (int node = 0; node < nodes.highWater(); node++) {
+            isNamed[node] = domain != 0 && nodes.isUsed(node) && isInDomain(node, domain);
+            isDomainKnown |= isNamed[node];
+        }
+        if (!isDomainKnown) {
+            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_DOMAIN, 0, request.domain());
+            return false;
+        }
+        for (final CheckStopDecoder.NodesDecoder each = request.nodes(); each.hasNext(); ) {
+            final int node = nodes.findById((int) each.next().node());
+            if (node == RowTable.NONE) {
+                replies.send(command, ResultCode.UNKNOWN_NODE, Reason.NONE, 0, each.node());
+                return false;
+            }
+            isNamed[node] = true;
+        }
+        return true;
+    }
+
+    private boolean isInDomain(final int node, final int id) {
+        return domains.id(nodes.zone(node)) == id
+                || domains.id(nodes.rack(node)) == id
+                || (nodes.brick(node) != RowTable.NONE && domains.id(nodes.brick(node)) == id);
+    }
+
+    private void ask(final CommandContext command, final int check, final boolean holds) {
+        boolean isNew = !checks.is(check, Field.OWNER) || holds != checks.is(check, Field.IS_HOLDING);
+        for (int node = 0; node < nodes.highWater(); node++) {
+            isNew |= isNamed[node] != sets.isIn(node, check);
+        }
+        checks.set(check, Field.OWNER, request.owner());
+        checks.set(check, Field.DEADLINE, command.timestampMs() + request.durationMs());
+        checks.holder(check, command.buffer(), holderOffset(command));
+        if (isNew) {
+            clear(command, check);
+            for (int node = 0; node < nodes.highWater(); node++) {
+                if (isNamed[node]) {
+                    sets.add(node, check);
+                }
+            }
+            checks.set(check, Field.ASKED_AT, command.timestampMs());
+            checks.set(check, Field.VALID_FROM, safety.current());
+        }
+        if (holds) {
+            maintenance.hold(command);
+        }
+    }
+
+    private void answer(final CommandContext command, final int check) {
+        final StopAnswer answer = verdict.judge(check, command.timestampMs());
+        if (isUnconfirmed(check) && answer == StopAnswer.YES) {
+            checks.set(check, Field.IS_CONFIRMED, 1);
+        } else if (isUnconfirmed(check) && answer != StopAnswer.PENDING) {
+            giveUp(command);
+        }
+        reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
+        reply.answer(answer).held(checks.is(check, Field.IS_CONFIRMED) ? BooleanType.TRUE : BooleanType.FALSE);
+        verdict.encode(reply, check);
+        replies.send(command, reply.encodedLength());
+    }
+
+    private boolean isUnconfirmed(final int check) {
+        return checks.is(check, Field.IS_HOLDING) && !checks.is(check, Field.IS_CONFIRMED);
+    }
+
+    /** A hold has failed. Its owner keeps the lock just long enough to try again. */
+    private void giveUp(final CommandContext command) {
+        maintenance.undo(command);
+        checks.set(
+                LOCK,
+                Field.DEADLINE,
+                Math.min(checks.get(LOCK, Field.DEADLINE), command.timestampMs() + StopVerdict.PATIENCE_MS));
+    }
+
+    /** Ends what has expired. Comes before the tick ends any maintenance. */
+    public void onTick(final CommandContext command) {
+        final long nowMs = command.timestampMs();
+        for (int check = 0; check < checks.highWater(); check++) {
+            if (checks.is(check, Field.OWNER) && nowMs >= checks.get(check, Field.DEADLINE)) {
+                end(command, check);
+            }
+        }
+        // The owner gets a moment to read "not known", before its next HOLD would begin a new one.
+        if (isUnconfirmed(LOCK) && nowMs - checks.get(LOCK, Field.ASKED_AT) >= StopVerdict.PATIENCE_MS + GRACE_MS) {
+            giveUp(command);
+        }
+    }
+
+    /** After a {@code Maintenance} command. A held node whose maintenance an operator has ended leaves the set. */
+    public void onMaintenance(final CommandContext command) {
+        ownMaintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final int node = nodes.findById((int) ownMaintenance.node());
+        if (!maintenance.isOn() || node == RowTable.NONE || !sets.isIn(node, LOCK)) {
+            return;
+        }
+        if (!nodes.inMaintenance(node)) {
+            sets.remove(node, LOCK);
+            safety.outdateChecks();
+            if (sets.size(LOCK) == 0) {
+                end(command, LOCK);
+            }
+        } else if (ownMaintenance.on() == BooleanType.TRUE && ownMaintenance.until() >= 0) {
+            maintenance.onOwnMaintenance(command, node);
+        }
+    }
+
+    private void end(final CommandContext command, final int check) {
+        clear(command, check);
+        checks.free(check);
+    }
+
+    /** Empties the set of a check. */
+    private void clear(final CommandContext command, final int check) {
+        if (check == LOCK) {
+            maintenance.undo(command);
+        }
+        for (int node = 0; node < sets.highWater(); node++) {
+            sets.remove(node, check);
+        }
+        safety.raise();
+    }
+
+    private int find(final long owner) {
+        for (int check = 0; check < CHECKS; check++) {
+            if (checks.get(check, Field.OWNER) == owner) {
+                return check;
+            }
+        }
+        return RowTable.NONE;
+    }
+
+    private int freeCheck() {
+        for (int check = LOCK + 1; check < CHECKS; check++) {
+            if (!checks.is(check, Field.OWNER)) {
+                return check;
+            }
+        }
+        return RowTable.NONE;
+    }
+}

@@ -1,0 +1,111 @@
+package io.stowage.engine.stop;
+
+import io.stowage.codecs.Health;
+import io.stowage.codecs.StopBasis;
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Mover;
+import io.stowage.engine.state.ExtentManagerTable.Safety;
+import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.Arrays;
+
+/**
+ * What follows for a stop from the sums of an extent manager. Its data is safe if each extent has at most one segment in the set, may lose one, and misses
+ * none. Walks all of its rows.
+ */
+final class StopInference {
+    private final Tables tables;
+    private final ExtentManagerTable ems;
+    private final ChunkTable chunks;
+
+    // By pool row and tier.
+    /** One of its chunks in the set, or none. */
+    private final int[] stoppingChunk;
+
+    private final boolean[] hasUnavailable;
+
+    private boolean holdsAny;
+    private boolean mayHaveSeveral;
+
+    StopInference(final Tables tables) {
+        this.tables = tables;
+        ems = tables.ems;
+        chunks = tables.chunks;
+        stoppingChunk = new int[tables.pools.capacity() * SpaceClass.TIERS];
+        hasUnavailable = new boolean[stoppingChunk.length];
+    }
+
+    /** Looks at an extent manager: true if it has segments or reservations in the set of a check. */
+    boolean survey(final int em, final int check) {
+        Arrays.fill(stoppingChunk, RowTable.NONE);
+        Arrays.fill(hasUnavailable, false);
+        holdsAny = false;
+        mayHaveSeveral = false;
+        // Its count is awaited then, and nothing else is of interest.
+        final boolean endsAtFirst = ems.is(em, Safety.REPORTS_SPREAD);
+        final SpaceRowTable rows = tables.spaceRows;
+        for (int row = ems.firstSpaceRow(em);
+                row != RowTable.NONE && !(endsAtFirst && holdsAny);
+                row = rows.next(row)) {
+            note(em, check, rows.chunk(row), rows.spaceClass(row));
+        }
+        final ReservationTable reserved = tables.reservations;
+        for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
+            for (int row = ems.firstReservation(em, slot);
+                    row != RowTable.NONE && !(endsAtFirst && holdsAny);
+                    row = reserved.next(row)) {
+                note(em, check, reserved.chunk(row), reserved.spaceClass(row));
+            }
+        }
+        return holdsAny;
+    }
+
+    private void note(final int em, final int check, final int chunk, final int spaceClass) {
+        final int place = chunks.pool(chunk) * SpaceClass.TIERS + SpaceClass.tier(spaceClass);
+        final int health = chunks.health(chunk);
+        if (!tables.stopNodes.isIn(chunks.node(chunk), check) || health == Health.LOST.value()) {
+            hasUnavailable[place] |= health != Health.HEALTHY.value() || chunks.isolation(chunk) != 0;
+            return;
+        }
+        final int other = stoppingChunk[place];
+        final boolean mayShareNode = tables.config.value(Setting.MIN_SPREAD) == 0 || ems.is(em, Safety.MAY_SHARE_NODES);
+        mayHaveSeveral |=
+                other != RowTable.NONE && other != chunk && (mayShareNode || chunks.node(other) != chunks.node(chunk));
+        stoppingChunk[place] = chunk;
+        holdsAny = true;
+    }
+
+    /** The conclusion for the extent manager that was surveyed last. */
+    StopBasis conclude(final int em) {
+        if (mayHaveSeveral) {
+            return StopBasis.SEVERAL_SEGMENTS;
+        }
+        for (int place = 0; place < stoppingChunk.length; place++) {
+            if (stoppingChunk[place] != RowTable.NONE && hasUnavailable[place]) {
+                return StopBasis.OTHERS_UNAVAILABLE;
+            } else if (stoppingChunk[place] != RowTable.NONE && mayHaveSingleSegments(em, place)) {
+                return StopBasis.SINGLE_SEGMENTS;
+            }
+        }
+        if (ems.is(em, Safety.IS_DEGRADED)) {
+            return StopBasis.DEGRADED;
+        } else if (ems.mover(em, Mover.TAKES_MOVES) == 0) {
+            // The only sign that its heartbeats are of a version that reports stale segments.
+            return StopBasis.TOO_OLD;
+        }
+        return ems.is(em, Safety.HAS_HEARTBEAT) ? StopBasis.INFERRED : StopBasis.AWAITED;
+    }
+
+    private boolean mayHaveSingleSegments(final int em, final int place) {
+        final ExtentWidthTable widths = tables.extentWidths;
+        final int row = widths.find(em, place / SpaceClass.TIERS, place % SpaceClass.TIERS);
+        return row == RowTable.NONE || widths.narrowest(row) < 2;
+    }
+}

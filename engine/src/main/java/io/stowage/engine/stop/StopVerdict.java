@@ -1,0 +1,95 @@
+package io.stowage.engine.stop;
+
+import io.stowage.codecs.CheckStopReplyEncoder;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopBasis;
+import io.stowage.engine.spread.SpreadReports;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Answer;
+import io.stowage.engine.state.ExtentManagerTable.Safety;
+import io.stowage.engine.state.StopCheckTable;
+import io.stowage.engine.state.StopCheckTable.Field;
+import io.stowage.engine.state.Tables;
+import org.jspecify.annotations.Nullable;
+
+/** Combines what is known of each extent manager into the answer to a stop check. Yes needs proof from every one whose data may depend on the set. */
+final class StopVerdict {
+    /** How long extent managers have to answer. */
+    static final long PATIENCE_MS = 30_000;
+
+    private final ExtentManagerTable ems;
+    private final StopCheckTable checks;
+    private final SpreadReports reports;
+    private final StopInference inference;
+
+    /** By row; null: nothing of this extent manager depends on the set. */
+    private final @Nullable StopBasis[] bases;
+
+    private int concerned;
+
+    StopVerdict(final Tables tables) {
+        ems = tables.ems;
+        checks = tables.stopChecks;
+        reports = new SpreadReports(tables);
+        inference = new StopInference(tables);
+        bases = new StopBasis[ems.capacity()];
+    }
+
+    StopAnswer judge(final int check, final long nowMs) {
+        boolean isAwaited = false;
+        boolean isUnknown = false;
+        boolean isRefuted = false;
+        concerned = 0;
+        for (int em = 0; em < ems.highWater(); em++) {
+            final StopBasis basis = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
+            bases[em] = basis;
+            if (basis == StopBasis.COUNTED) {
+                isRefuted |= ems.answer(em, check, Answer.UNREADABLE) > 0;
+                isAwaited |= ems.answer(em, check, Answer.UNVERIFIED) > 0;
+            } else if (basis == StopBasis.AWAITED) {
+                isAwaited = true;
+            } else {
+                isUnknown |= basis != null && basis != StopBasis.INFERRED;
+            }
+            concerned += basis == null ? 0 : 1;
+        }
+        if (isRefuted) {
+            return StopAnswer.NO;
+        } else if (isAwaited && nowMs - checks.get(check, Field.ASKED_AT) < PATIENCE_MS) {
+            return StopAnswer.PENDING;
+        }
+        return isAwaited || isUnknown ? StopAnswer.NOT_KNOWN : StopAnswer.YES;
+    }
+
+    private @Nullable StopBasis basisOf(final int em, final int check, final long nowMs) {
+        if ((ems.safety(em, Safety.ANSWERED_CHECKS) & (1L << check)) != 0
+                && reports.isCurrentSince(em, checks.get(check, Field.VALID_FROM), nowMs)) {
+            return StopBasis.COUNTED;
+        } else if (ems.lacksSpaceReport(em)) {
+            return StopBasis.NO_SPACE_REPORT;
+        } else if (!inference.survey(em, check)) {
+            return null;
+        } else if (reports.isUnresponsive(em, nowMs)) {
+            return StopBasis.UNRESPONSIVE;
+        }
+        return ems.is(em, Safety.REPORTS_SPREAD) ? StopBasis.AWAITED : inference.conclude(em);
+    }
+
+    /** Ends a reply with the grounds of the last verdict. */
+    void encode(final CheckStopReplyEncoder reply, final int check) {
+        final CheckStopReplyEncoder.EmsEncoder rows = reply.emsCount(concerned);
+        for (int em = 0; em < ems.highWater(); em++) {
+            final StopBasis basis = bases[em];
+            if (basis != null) {
+                final boolean isCounted = basis == StopBasis.COUNTED;
+                rows.next()
+                        .example(isCounted ? ems.answer(em, check, Answer.EXAMPLE) : 0)
+                        .em(ems.id(em))
+                        .unreadable(isCounted ? ems.answer(em, check, Answer.UNREADABLE) : 0)
+                        .unverified(isCounted ? ems.answer(em, check, Answer.UNVERIFIED) : 0)
+                        .lastCopy(isCounted ? ems.answer(em, check, Answer.LAST_COPY) : 0)
+                        .basis(basis);
+            }
+        }
+    }
+}
