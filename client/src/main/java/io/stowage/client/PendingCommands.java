@@ -1,6 +1,7 @@
 package io.stowage.client;
 
 import io.stowage.client.frame.FrameReader;
+import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.CreatePoolDecoder;
 import io.stowage.codecs.RegisterChunkDecoder;
@@ -132,7 +133,7 @@ final class PendingCommands {
 
     /**
      * Whether a command leaves nothing else behind where it was carried out already: what makes something known under a natural key, which
-     * is known again where another operator has removed it in between, a member list of its generation, and queries. What sets something is
+     * is known again where another operator has removed it in between, a member list of its generation, a stop check, and queries. What sets something is
      * not among them: sent again, it would take back what another operator has set since.
      */
     private static boolean isRepeatable(final int templateId) {
@@ -141,6 +142,7 @@ final class PendingCommands {
                     RegisterChunkDecoder.TEMPLATE_ID,
                     CreatePoolDecoder.TEMPLATE_ID,
                     ConnectEmDecoder.TEMPLATE_ID,
+                    CheckStopDecoder.TEMPLATE_ID,
                     SetMemberListDecoder.TEMPLATE_ID -> true;
             default -> Templates.isQuery(templateId);
         };

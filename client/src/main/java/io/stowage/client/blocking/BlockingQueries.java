@@ -533,6 +533,15 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * What the data survives, and whether nodes may stop.
+     *
+     * @return the questions about that, over the same channel.
+     */
+    public SafetyQueries safety() {
+        return new SafetyQueries(this);
+    }
+
+    /**
      * Disks that are gone; registrations, reports and secrets that are refused; a server that lacks secrets.
      *
      * @return the newest 128 at most, and those of the host that answers; none from a server before version 0.3.
@@ -604,11 +613,11 @@ public sealed class BlockingQueries permits BlockingOperator {
         return decode(send(query), decoder);
     }
 
-    private DirectBuffer send(final MessageEncoderFlyweight query) {
+    DirectBuffer send(final MessageEncoderFlyweight query) {
         return channel.ask(frame, MessageHeaderEncoder.ENCODED_LENGTH + query.encodedLength());
     }
 
-    private static <D extends MessageDecoderFlyweight> D decode(final DirectBuffer reply, final D decoder) {
+    static <D extends MessageDecoderFlyweight> D decode(final DirectBuffer reply, final D decoder) {
         outcome(reply).orThrow();
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
         if (header.templateId() != decoder.sbeTemplateId()) {

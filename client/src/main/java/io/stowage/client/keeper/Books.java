@@ -1,8 +1,10 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.space.ExtentIndex;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
+import io.stowage.client.space.SpaceClass;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +22,7 @@ final class Books {
     /** For extents that no report covers yet, the newest space version that reserved a segment. Dropping an older segment under it counts later, never too early. */
     private final Map<Long, Long> versions = new HashMap<>();
 
+    private final ExtentIndex extentIndex = new ExtentIndex();
     private final long[] extentsByWidth = new long[Long.SIZE];
     private final Map<Integer, Long> staleByChunk = new HashMap<>();
 
@@ -41,6 +44,10 @@ final class Books {
 
     ExtentTable table() {
         return table;
+    }
+
+    ExtentIndex index() {
+        return extentIndex;
     }
 
     ExtentLedger ledger() {
@@ -119,10 +126,30 @@ final class Books {
 
     private void count(final Extent extent, final long sign) {
         extentsByWidth[extent.kind().segments()] += sign;
+        if (sign > 0) {
+            addToIndex(extent);
+        } else {
+            extentIndex.remove(extent.id());
+        }
         for (final Segment segment : extent.segments()) {
             if (segment.isStale()) {
                 staleByChunk.merge(segment.chunk(), sign, (had, more) -> had + more == 0 ? null : had + more);
             }
         }
+    }
+
+    private void addToIndex(final Extent extent) {
+        final int[] chunks = new int[extent.segments().size()];
+        long stale = 0;
+        for (int i = 0; i < chunks.length; i++) {
+            chunks[i] = extent.segments().get(i).chunk();
+            stale |= extent.segments().get(i).isStale() ? 1L << i : 0;
+        }
+        extentIndex.put(
+                extent.id(),
+                SpaceClass.tier(extent.kind().spaceClass()),
+                extent.kind().needed(),
+                chunks,
+                stale);
     }
 }

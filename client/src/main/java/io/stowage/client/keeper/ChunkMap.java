@@ -1,50 +1,33 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.ChunkListing;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All chunks with their addresses and states: read page by page over the extent manager's own session, and kept up by events. Both come in the server's order, so the
- * later one is right.
- */
-final class ChunkMap {
-    /** No event tells of a daemon that restarts before it counts as silent; its incarnation does. */
-    private static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(1);
-
-    /** While a fleet registers, the topology changes all the time. */
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long NONE = 0;
-
+/** All chunks with their addresses and states, as the {@link ChunkListing} of the keeper's session has them. */
+final class ChunkMap implements ChunkListing.Listener {
     private final Int2ObjectHashMap<Chunk> chunks = new Int2ObjectHashMap<>();
-    private final Long2LongHashMap incarnations = new Long2LongHashMap(-1);
-    private final Set<Integer> changed = new LinkedHashSet<>();
-    private final IntHashSet listed = new IntHashSet();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final ChunksReplyDecoder page = new ChunksReplyDecoder();
-    private final ChunkStateChangedDecoder event = new ChunkStateChangedDecoder();
 
+    /** A daemon that restarts before it counts as silent changes nothing else. */
+    private final Long2LongHashMap incarnations = new Long2LongHashMap(-1);
+
+    private final Set<Integer> changed = new LinkedHashSet<>();
+    private @Nullable ChunkListing listing;
     private boolean isKnown;
-    private boolean isOutdated = true;
-    private boolean isReading;
-    private int after;
-    private long awaited = NONE;
-    private long askedAtNs;
+
+    void follow(final ChunkListing source) {
+        listing = source;
+        source.subscribe(this);
+    }
 
     @Nullable
     Chunk get(final int id) {
@@ -68,7 +51,9 @@ final class ChunkMap {
     /** Whether the map has a chunk that the server has just named; if not, it is read anew. */
     boolean require(final int id) {
         final boolean isThere = chunks.containsKey(id);
-        isOutdated |= !isThere && !isReading;
+        if (!isThere && listing != null && !listing.isReading()) {
+            listing.refresh();
+        }
         return isThere;
     }
 
@@ -82,77 +67,51 @@ final class ChunkMap {
         return id;
     }
 
+    /** Whether {@link #nextChanged} has yet to return a chunk. */
+    boolean isChanged(final int id) {
+        return changed.contains(id);
+    }
+
     /** Events may have been missed. */
     void onNewSession() {
         isKnown = false;
-        isOutdated = true;
-        isReading = false;
-        awaited = NONE;
     }
 
     void onTopology() {
-        isOutdated = true;
-    }
-
-    int poll(final ExtentProtocol protocol, final long nowNs) {
-        final long sinceNs = nowNs - askedAtNs;
-        if (!isReading) {
-            if (isKnown && sinceNs < (isOutdated ? PAUSE_NS : REFRESH_NS)) {
-                return 0;
-            }
-            isReading = true;
-            isOutdated = false;
-            after = 0;
-            listed.clear();
-        }
-        if (awaited != NONE && sinceNs < TIMEOUT_NS) {
-            return 0;
-        }
-        awaited = Math.max(NONE, protocol.queryChunks(after));
-        askedAtNs = nowNs;
-        return awaited == NONE ? 0 : 1;
-    }
-
-    void onFrame(final int templateId, final DirectBuffer frame, final int offset) {
-        if (templateId == ChunksReplyDecoder.TEMPLATE_ID) {
-            onPage(page.wrapAndApplyHeader(frame, offset, header));
-        } else if (templateId == ChunkStateChangedDecoder.TEMPLATE_ID) {
-            event.wrapAndApplyHeader(frame, offset, header);
-            final int id = (int) event.chunk();
-            final Chunk known = chunks.get(id);
-            if (known == null) {
-                isOutdated = true;
-            } else {
-                put(new Chunk(id, known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
-            }
+        if (listing != null) {
+            listing.refresh();
         }
     }
 
-    private void onPage(final ChunksReplyDecoder reply) {
-        if (reply.header().correlationId() != awaited || reply.header().result() != ResultCode.OK) {
-            return;
+    @Override
+    public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
+        final int id = (int) row.chunk();
+        final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
+        put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
+        if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
+            changed.add(id);
         }
-        awaited = NONE;
-        after = (int) reply.next();
-        for (final ChunksReplyDecoder.RowsDecoder row : reply.rows()) {
-            final int id = (int) row.chunk();
-            final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
-            listed.add(id);
-            put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
-            if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
-                changed.add(id);
+    }
+
+    @Override
+    public void onListed(final IntHashSet ids) {
+        for (final Chunk chunk : all()) {
+            if (!ids.contains(chunk.id())) {
+                chunks.remove(chunk.id());
+                incarnations.remove(chunk.id());
+                changed.add(chunk.id());
             }
         }
-        if (after == 0) {
-            for (final Chunk chunk : all()) {
-                if (!listed.contains(chunk.id())) {
-                    chunks.remove(chunk.id());
-                    incarnations.remove(chunk.id());
-                    changed.add(chunk.id());
-                }
-            }
-            isReading = false;
-            isKnown = true;
+        isKnown = true;
+    }
+
+    @Override
+    public void onStateChanged(final ChunkStateChangedDecoder event) {
+        final Chunk known = chunks.get((int) event.chunk());
+        if (known == null) {
+            onTopology();
+        } else {
+            put(new Chunk(known.id(), known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
         }
     }
 

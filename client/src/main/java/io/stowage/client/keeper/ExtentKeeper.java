@@ -13,7 +13,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the extents of an application whole. It allocates and reports them, rebuilds what a lost chunk had, empties chunks that leave, takes part in balance, renews stale segments, compares
+ * Keeps the extents of an application whole. It allocates and reports them, rebuilds what a lost chunk had, empties chunks that leave, reports what the extents survive, repairs poor spread, answers stop checks, takes part in
+ * balance, renews stale segments, compares
  * the disks with the table, and deletes what nobody needs. The application keeps its {@link ExtentTable} and moves the bytes, by its {@link Disks}.
  *
  * <p>Call {@link #poll()} some dozen times a second at least. Not thread-safe: use it from one thread, or under one lock together with the table. What goes wrong
@@ -40,9 +41,7 @@ public final class ExtentKeeper implements AutoCloseable {
         client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
         clock = session.nanoClock();
         client.protocol().repositions().maxRunning(context.maxCopies);
-        if (context.balances) {
-            keeper.balance(client.protocol());
-        }
+        keeper.attach(client.protocol(), context.balances);
     }
 
     /**
@@ -231,7 +230,7 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Whether it moves segments from full chunks to empty ones when the server asks. Chunks that leave are emptied either way.
+         * Whether it moves segments from full chunks to empty ones when the server asks. Chunks that leave are emptied, and poor spread is repaired, either way.
          *
          * @param takesPart default: true.
          * @return this.

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -55,13 +54,16 @@ final class Keeper implements ExtentListener, Repairs.Listener {
         return books.ledger();
     }
 
-    /** Takes part in balance from now on. */
-    void balance(final ExtentProtocol protocol) {
-        repairs.balance(protocol);
+    /** Binds it to its protocol, before the first poll. */
+    void attach(final ExtentProtocol protocol, final boolean balances) {
+        chunks.follow(protocol.chunkListing());
+        protocol.reportSpread(books.index(), chunk -> comparisons.isCompared(chunk) && !chunks.isChanged(chunk));
+        repairs.pickMoves(protocol);
+        protocol.takeMoves(balances);
     }
 
     int poll(final ExtentProtocol protocol, final long nowNs) {
-        int work = calls.poll() + chunks.poll(protocol, nowNs) + allocations.poll(protocol, nowNs);
+        int work = calls.poll() + allocations.poll(protocol, nowNs);
         if (!chunks.isKnown()) {
             return work;
         }
@@ -197,11 +199,6 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     @Override
     public void onTopology(final long topologyVersion, final long nodeMapVersion) {
         chunks.onTopology();
-    }
-
-    @Override
-    public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length) {
-        chunks.onFrame(templateId, buffer, offset);
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *  current   leaves                       moved
  * </pre>
  *
- * Where no row fits and all chunks are alive, balance may move a segment.
+ * Where no row fits and all chunks are alive, a segment may be moved for balance or spread.
  *
  * @param chunk          that has the segment now.
  * @param sources        chunks with the other current segments, silent ones too: the new segment keeps away from their failure domains.
@@ -105,6 +105,11 @@ record RepairPlan(
             return chunk.id() == avoided ? Action.REBUILD : Action.RENEW;
         }
         return redundancyLeft == 0 ? Action.REBUILD : null;
+    }
+
+    /** Whether it replaces a segment that is current and not lost. */
+    boolean isMove() {
+        return action == Action.MOVE || action == Action.BALANCE;
     }
 
     Reposition toReposition(final ExtentKind kind) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
  * </pre>
  *
- * A move for balance becomes a job only when it is granted, so that no repair waits behind it in the queue. It is not tried again.
+ * A move for balance or spread becomes a job only when it is granted, so that no repair waits behind it in the queue. Only its picker tries it again.
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
@@ -110,7 +110,7 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    void balance(final ExtentProtocol protocol) {
+    void pickMoves(final ExtentProtocol protocol) {
         picker = protocol.balance(this);
     }
 
@@ -212,7 +212,9 @@ final class Repairs implements MovableSegments {
             return;
         }
         job.plan = plan;
-        job.reposition = plan.toReposition(extent.kind()).attach(job);
+        job.reposition = plan.toReposition(extent.kind())
+                .failsRepeatedly(job.failures >= FAILURES_TO_TELL)
+                .attach(job);
         job.isPaused = isPaused;
         if (isPaused) {
             protocol.repositions().postpone(job.reposition);
@@ -227,7 +229,7 @@ final class Repairs implements MovableSegments {
         final Extent extent = books.extent(job.extent);
         final RepairPlan plan = extent == null
                 ? null
-                : reposition.isForBalance()
+                : isPicked(reposition)
                         ? planForBalance(
                                 extent, Objects.requireNonNull(job.plan).chunk())
                         : RepairPlan.of(extent, chunks, job.avoided);
@@ -291,6 +293,14 @@ final class Repairs implements MovableSegments {
             fail(protocol, job, reposition, copy);
             return;
         }
+        if (protocol.isInMaintenance(reposition.destination())
+                && Objects.requireNonNull(job.plan).isMove()) {
+            // Its node may have been cleared to stop, on the strength of the segment that this one would replace.
+            protocol.endReposition(reposition, false);
+            end(job, nowNs);
+            listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
+            return;
+        }
         try {
             books.replace(protocol, extent, copy.index(), generation, reposition);
         } catch (final IOException notSaved) {
@@ -310,12 +320,16 @@ final class Repairs implements MovableSegments {
 
     private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
-        if (!reposition.isForBalance()) {
+        if (!isPicked(reposition)) {
             countFailure(job, reposition);
         }
         end(job, nowNs);
         listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
         copy.sources().forEach(source -> listener.onDoubt(source.id(), nowNs));
+    }
+
+    private static boolean isPicked(final Reposition reposition) {
+        return reposition.isForBalance() || reposition.isForSpread();
     }
 
     private void countFailure(final Job job, final Reposition reposition) {

@@ -7,6 +7,7 @@ import io.stowage.client.frame.Refusal;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import java.util.function.IntPredicate;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,9 @@ public final class ExtentProtocol {
     private final SlotLease lease;
     private final RequestStates states;
     private final ReplyAdapter replies;
+    private final SpreadReporting spread;
+    private final CommandIdentity identity;
+    private final long requestTimeoutNs;
 
     private @Nullable FrameSink sink;
 
@@ -91,11 +95,15 @@ public final class ExtentProtocol {
         connector =
                 new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas, lease);
         queries = new Queries(identity);
+        spread = new SpreadReporting(queries);
+        this.identity = identity;
+        requestTimeoutNs = settings.requestTimeoutNs();
         states = new RequestStates(
                 settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
         moves = new MoveQuotas(listener);
         heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease, moves);
-        replies = new ReplyAdapter(identity, listener, connector, heartbeat, lastTold, report, states, running, quotas);
+        replies = new ReplyAdapter(
+                identity, listener, connector, heartbeat, lastTold, report, states, running, quotas, spread);
     }
 
     /**
@@ -137,6 +145,7 @@ public final class ExtentProtocol {
         report.onDisconnected();
         running.onDisconnected();
         states.queue().onDisconnected();
+        spread.onDisconnected();
     }
 
     /**
@@ -162,6 +171,7 @@ public final class ExtentProtocol {
             return work;
         }
         if (connector.state() != ExtentState.READY) {
+            spread.onDisconnected();
             return work + connector.poll(out, nowNs);
         }
         return work
@@ -169,7 +179,8 @@ public final class ExtentProtocol {
                 + heartbeat.poll(out, nowNs)
                 + deltas.poll(out, nowNs)
                 + running.poll(out, nowNs)
-                + moves.poll()
+                + spread.poll(out, nowNs)
+                + moves.poll(nowNs)
                 + states.queue().poll(nowNs)
                 + report.poll(out, nowNs);
     }
@@ -435,6 +446,41 @@ public final class ExtentProtocol {
         final MovePicker picker = new MovePicker(segments, states.queue(), report, connector::extentBytes);
         moves.pickBy(picker);
         return picker;
+    }
+
+    /**
+     * Reports what the application's extents survive, and answers the server's stop checks, from feature level 4 on. With {@link #balance}, poor spread is
+     * repaired too. The answers hold only if the application ends a move as failed where its destination {@link #isInMaintenance}.
+     *
+     * @param extents    filled from the application's table, and updated whenever that changes. It serves one protocol.
+     * @param isVerified whether the disk of a chunk, given by its id, is known to have all that the table counts on. A restart puts that in doubt; see
+     *                   {@link #chunkListing}.
+     * @throws IllegalStateException if it was called before.
+     */
+    public void reportSpread(final ExtentIndex extents, final IntPredicate isVerified) {
+        if (spread.isStarted()) {
+            throw new IllegalStateException("spread is reported already; call reportSpread once");
+        }
+        final SpreadMonitor monitor = new SpreadMonitor(extents, isVerified, spread.listing());
+        spread.start(
+                monitor, new SpreadPublisher(monitor, states.queue(), moves, heartbeat, identity, requestTimeoutNs));
+        heartbeat.reportsSpread();
+        moves.repairSpread(monitor);
+    }
+
+    /**
+     * Whether a chunk may be about to stop. A segment that was moved there would not be among those that a stop check has counted.
+     *
+     * @param chunk id.
+     * @return whether its node is in maintenance; always false without {@link #reportSpread}.
+     */
+    public boolean isInMaintenance(final int chunk) {
+        return spread.isInMaintenance(chunk);
+    }
+
+    /** {@return the listing of all chunks, to subscribe to} */
+    public ChunkListing chunkListing() {
+        return spread.listing();
     }
 
     /**

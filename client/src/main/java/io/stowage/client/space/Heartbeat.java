@@ -35,6 +35,8 @@ final class Heartbeat {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final EmHeartbeatEncoder beat = new EmHeartbeatEncoder();
     private boolean needsRecover;
+    private long recoverChanges;
+    private boolean reportsSpread;
     private DiskFinding stale = DiskFinding.NONE;
     private DiskFinding gone = DiskFinding.NONE;
     private DiskFinding unknown = DiskFinding.NONE;
@@ -71,8 +73,21 @@ final class Heartbeat {
     void needsRecover(final boolean needed) {
         if (needsRecover != needed) {
             needsRecover = needed;
+            recoverChanges++;
             timed = false;
         }
+    }
+
+    boolean needsRecover() {
+        return needsRecover;
+    }
+
+    long recoverChanges() {
+        return recoverChanges;
+    }
+
+    void reportsSpread() {
+        reportsSpread = true;
     }
 
     void diskFindings(
@@ -110,6 +125,7 @@ final class Heartbeat {
         final boolean isAnyMissing = needsRecover || repositions.isAnyMissing();
         beat.topologyVersion(topologyVersion).needsRecover(isAnyMissing ? BooleanType.TRUE : BooleanType.FALSE);
         beat.takesMoves(moves.takesMoves() ? BooleanType.TRUE : BooleanType.FALSE);
+        beat.reportsSpread(reportsSpread ? BooleanType.TRUE : BooleanType.FALSE);
         repositions.encode(beat);
         beat.staleSegments(stale.segments())
                 .staleChunk(stale.chunk())

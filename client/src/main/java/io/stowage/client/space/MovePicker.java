@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A segment that was moved stays where it is while the run lasts.
  * </ul>
  *
+ * <p>With {@link ExtentProtocol#reportSpread} it also repairs poor spread, before balance: it moves a segment wherever the topology offers a chunk on which that
+ * would share a failure domain with fewer of its siblings. Such moves are {@link Reposition#isForSpread}, and begin and end like the others.
+ *
  * <p>Allocates only while there is something to move. Not thread-safe.
  */
 public final class MovePicker {
@@ -71,22 +74,22 @@ public final class MovePicker {
     }
 
     /** A move that waits or runs. */
-    final class Pick {
+    private final class BalanceMove implements Pick {
         private final Quota quota;
         private final long extent;
         private final long bytes;
         private final Reposition move;
         private boolean isWithdrawn;
 
-        private Pick(final Quota quota, final long extent, final long bytes, final Reposition move) {
+        private BalanceMove(final Quota quota, final long extent, final long bytes, final Reposition move) {
             this.quota = quota;
             this.extent = extent;
             this.bytes = bytes;
             this.move = move;
         }
 
-        /** Whether it should not wait for a slot: it was withdrawn while it was asked for. */
-        boolean isWithdrawn() {
+        @Override
+        public boolean isWithdrawn() {
             return isWithdrawn;
         }
 
@@ -95,14 +98,16 @@ public final class MovePicker {
             queue.remove(move);
         }
 
-        void onGranted() {
+        @Override
+        public void onGranted() {
             quota.waiting--;
             quota.refusals = 0;
             schedule(quota);
         }
 
         /** The server has counted its bytes either way. */
-        void onEnded(final boolean succeeded) {
+        @Override
+        public void onEnded(final boolean succeeded) {
             picks.remove(extent);
             if (succeeded) {
                 quota.failures = 0;
@@ -113,8 +118,8 @@ public final class MovePicker {
             }
         }
 
-        /** It was refused or withdrawn, and never ran. */
-        void onDropped() {
+        @Override
+        public void onDropped() {
             picks.remove(extent);
             quota.waiting--;
             quota.leftBytes += bytes;
@@ -131,7 +136,7 @@ public final class MovePicker {
     private final LongSupplier extentBytes;
     private final Map<Place, Quota> quotas = new HashMap<>();
     private final ArrayDeque<Quota> due = new ArrayDeque<>();
-    private final Long2ObjectHashMap<Pick> picks = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<BalanceMove> picks = new Long2ObjectHashMap<>();
 
     /** Where this run has put segments. */
     private final Set<Segment> moved = new HashSet<>();
@@ -139,6 +144,7 @@ public final class MovePicker {
     private long plan;
     private int idlePlans;
     private boolean isReportDue;
+    private @Nullable SpreadPicker spread;
 
     MovePicker(
             final MovableSegments segments,
@@ -157,10 +163,21 @@ public final class MovePicker {
      * @param extent id; nothing happens where no move of it waits.
      */
     public void withdraw(final long extent) {
-        final Pick pick = picks.get(extent);
+        final BalanceMove pick = picks.get(extent);
         if (pick != null) {
             pick.withdraw();
         }
+        if (spread != null) {
+            spread.withdraw(extent);
+        }
+    }
+
+    void repairSpread(final SpreadMonitor monitor) {
+        spread = new SpreadPicker(monitor, segments, queue, picks::containsKey);
+    }
+
+    int movedForSpread(final int pool, final int tier) {
+        return spread == null ? 0 : spread.moved(pool, tier);
     }
 
     /** What is left of the plan before is void. */
@@ -173,7 +190,7 @@ public final class MovePicker {
         if (!quotas.isEmpty() || !picks.isEmpty()) {
             quotas.values().forEach(MovePicker::close);
             quotas.clear();
-            List.copyOf(picks.values()).forEach(Pick::withdraw);
+            List.copyOf(picks.values()).forEach(BalanceMove::withdraw);
         }
     }
 
@@ -183,8 +200,12 @@ public final class MovePicker {
         schedule(quota);
     }
 
+    int poll(final long nowNs) {
+        return (spread == null ? 0 : spread.poll(nowNs)) + pickForBalance();
+    }
+
     /** Lists one chunk at most: the walk over its extents may be long. */
-    int poll() {
+    private int pickForBalance() {
         int looks = 0;
         boolean hasListed = false;
         while (!due.isEmpty() && looks < LOOKS_PER_POLL) {
@@ -222,7 +243,9 @@ public final class MovePicker {
 
     private void pick(final Quota quota, final long extent) {
         final int chunk = quota.place.chunk;
-        if (picks.containsKey(extent) || moved.contains(new Segment(extent, chunk))) {
+        if (picks.containsKey(extent)
+                || (spread != null && spread.isPicked(extent))
+                || moved.contains(new Segment(extent, chunk))) {
             return;
         }
         final Reposition move = segments.move(extent, chunk);
@@ -235,7 +258,7 @@ public final class MovePicker {
             return;
         }
         queue.add(move.forBalance());
-        final Pick pick = new Pick(quota, extent, bytes, move);
+        final BalanceMove pick = new BalanceMove(quota, extent, bytes, move);
         move.pick = pick;
         picks.put(extent, pick);
         quota.leftBytes -= bytes;

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class MoveQuotas {
     private final ExtentListener listener;
     private @Nullable MovePicker picker;
+    private @Nullable SpreadMonitor monitor;
     private boolean takesMoves;
     private boolean hasTold;
     private long plan;
@@ -29,10 +30,26 @@ final class MoveQuotas {
         }
         picker = newPicker;
         takesMoves = true;
+        connectSpread();
     }
 
-    int poll() {
-        return picker == null ? 0 : picker.poll();
+    void repairSpread(final SpreadMonitor newMonitor) {
+        monitor = newMonitor;
+        connectSpread();
+    }
+
+    private void connectSpread() {
+        if (picker != null && monitor != null) {
+            picker.repairSpread(monitor);
+        }
+    }
+
+    int movedForSpread(final int pool, final int tier) {
+        return picker == null ? 0 : picker.movedForSpread(pool, tier);
+    }
+
+    int poll(final long nowNs) {
+        return picker == null ? 0 : picker.poll(nowNs);
     }
 
     /** Reads the end of a reply. An older server has neither plans nor moves. */

@@ -5,6 +5,7 @@ import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CapabilityEnabledDecoder;
 import io.stowage.codecs.ChunkStateChangedDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.ConnectEmReplyDecoder;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
@@ -19,6 +20,7 @@ import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SafetyChangedDecoder;
 import io.stowage.codecs.SlotsFreedDecoder;
 import io.stowage.codecs.TopologyChangedDecoder;
 import org.agrona.DirectBuffer;
@@ -34,6 +36,7 @@ final class ReplyAdapter {
     private final RequestStates requests;
     private final RunningRepositions running;
     private final CommandQuotas quotas;
+    private final SpreadReporting spread;
     private final FrameReader reader = new FrameReader();
     private final CommandReplyDecoder commandReply = new CommandReplyDecoder();
     private final ConnectEmReplyDecoder connectReply = new ConnectEmReplyDecoder();
@@ -50,6 +53,7 @@ final class ReplyAdapter {
     private final SlotsFreedDecoder slotsFreed = new SlotsFreedDecoder();
     private final TopologyChangedDecoder topologyChanged = new TopologyChangedDecoder();
     private final ChunkStateChangedDecoder chunkChanged = new ChunkStateChangedDecoder();
+    private final SafetyChangedDecoder safetyChanged = new SafetyChangedDecoder();
     private long unmatched;
 
     ReplyAdapter(
@@ -61,7 +65,9 @@ final class ReplyAdapter {
             final SpaceReport report,
             final RequestStates requests,
             final RunningRepositions running,
-            final CommandQuotas quotas) {
+            final CommandQuotas quotas,
+            final SpreadReporting spread) {
+        this.spread = spread;
         this.identity = identity;
         this.listener = listener;
         this.connector = connector;
@@ -171,7 +177,18 @@ final class ReplyAdapter {
             case ChunkStateChangedDecoder.TEMPLATE_ID -> {
                 chunkChanged.wrapAndApplyHeader(frame, offset, reader.header());
                 requests.queue().onChunkChanged((int) chunkChanged.chunk());
+                spread.listing().onStateChanged(chunkChanged);
                 listener.onEvent(reader.templateId(), frame, offset, length);
+            }
+            case SafetyChangedDecoder.TEMPLATE_ID ->
+                spread.listing()
+                        .onSafetyVersion(safetyChanged
+                                .wrapAndApplyHeader(frame, offset, reader.header())
+                                .safetyVersion());
+            case ChunksReplyDecoder.TEMPLATE_ID -> {
+                if (!spread.listing().onReply(frame, offset, reader.header())) {
+                    listener.onEvent(reader.templateId(), frame, offset, length);
+                }
             }
             default -> listener.onEvent(reader.templateId(), frame, offset, length);
         }
@@ -189,6 +206,7 @@ final class ReplyAdapter {
 
     private void onHeartbeatReply(final EmHeartbeatReplyDecoder reply) {
         if (heartbeat.awaits(reply.header().correlationId())) {
+            spread.listing().onSafetyVersion(reply.safetyVersion());
             heartbeat.onReply(reply);
         } else {
             unmatched++;
@@ -251,7 +269,7 @@ final class ReplyAdapter {
             requests.onReply(correlationId, result, reason, expected, found);
         } else if (report.owns(correlationId)) {
             report.onReply(correlationId, result, reason, expected, found, header.position(), nowNs);
-        } else {
+        } else if (!spread.onReply(correlationId, result)) {
             unmatched++;
             return;
         }

@@ -1,5 +1,6 @@
 package io.stowage.client.space;
 
+import io.stowage.codecs.MoveGoal;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
@@ -54,11 +55,18 @@ public final class Reposition {
     private int[] sources = NO_CHUNKS;
     private int[] excluded = NO_CHUNKS;
     private boolean isForBalance;
+    private boolean isForSpread;
+    private boolean failsRepeatedly;
     private @Nullable Object attachment;
 
     State state = State.IDLE;
     Wait waitsFor = Wait.NOTHING;
-    MovePicker.@Nullable Pick pick;
+
+    @Nullable
+    Pick pick;
+
+    /** The source under which {@link ActiveRebuilds} counts it; 0: it does not. */
+    int countedAt;
     /** By which the queue sorts: the lowest goes first. */
     long order;
 
@@ -130,6 +138,37 @@ public final class Reposition {
     /** {@return whether it is {@link #forBalance}} */
     public boolean isForBalance() {
         return isForBalance;
+    }
+
+    /**
+     * The move has to improve the spread of its extent. It goes before those for balance. Refused for anything but a slot, it leaves the queue:
+     * {@link ExtentListener#onMoveRefused}. Needs feature level 4; below it the server takes it for an ordinary move.
+     *
+     * @return this.
+     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     */
+    public Reposition forSpread() {
+        if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
+            throw new IllegalStateException("only a Reposition.move is for spread, and before it is added to a queue");
+        }
+        isForSpread = true;
+        return this;
+    }
+
+    /** {@return whether it is {@link #forSpread}} */
+    public boolean isForSpread() {
+        return isForSpread;
+    }
+
+    /**
+     * Marks a rebuild whose copies have failed again and again, so that balance does not wait for it.
+     *
+     * @param fails default: false.
+     * @return this.
+     */
+    public Reposition failsRepeatedly(final boolean fails) {
+        failsRepeatedly = fails;
+        return this;
     }
 
     /**
@@ -318,9 +357,22 @@ public final class Reposition {
         return rank() == other.rank() && redundancyLeft == other.redundancyLeft;
     }
 
-    /** Rebuilds, then evacuations and the application's own moves, then balance. */
+    /** Rebuilds, then evacuations and the application's own moves, then spread, then balance. */
     int rank() {
-        return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 2 : 1;
+        return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 3 : isForSpread ? 2 : 1;
+    }
+
+    /** Whether a refusal ends it: a picker finds it again if it is still wanted. */
+    boolean isOptional() {
+        return isForBalance || isForSpread;
+    }
+
+    /** Whether it is a rebuild that nothing but a lack of slots holds up. */
+    boolean canProgress() {
+        return kind == RepositionKind.RECOVER
+                && sources.length > 0
+                && !failsRepeatedly
+                && (refusal == ResultCode.OK || refusal == ResultCode.NO_SLOT);
     }
 
     long nominalBytes(final long extentBytes) {
@@ -379,6 +431,9 @@ public final class Reposition {
                 .preferZone(preferredZone);
         if (isForBalance) {
             request.forBalance();
+        }
+        if (isForSpread) {
+            request.goal(MoveGoal.SPREAD);
         }
         if (data > 0) {
             request.erasureCode(data, parity);

@@ -22,7 +22,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Segments that wait to be rebuilt or moved. Each is asked for in its turn; those that find no free slot wait, and when the server tells that one is free at a
  * chunk, the first of those that can be read there is asked for at once. So none that could run waits for others that cannot.
  *
- * <p>The order: missing segments, then those that are moved, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
+ * <p>The order: missing segments, then those that are moved, then those {@link Reposition#forSpread for spread}, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
  *
  * <p>Each segment that may begin is told by {@link ExtentListener#onReposition}, and ends with {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
  */
@@ -85,6 +85,8 @@ public final class RepositionQueue {
     /** Segments that are missing, by what they wait for. */
     private final int[] waiting = new int[Wait.values().length];
 
+    private final ActiveRebuilds rebuilds = new ActiveRebuilds();
+
     private int maxRunning = Integer.MAX_VALUE;
 
     /** Segments that run, or are asked for and so may run soon. */
@@ -136,6 +138,7 @@ public final class RepositionQueue {
         segment.state = State.WAITING;
         line.add(segment);
         count(segment, 1);
+        rebuilds.set(segment, true);
     }
 
     /**
@@ -147,6 +150,7 @@ public final class RepositionQueue {
         add(segment);
         line.remove(segment);
         segment.state = State.REFUSED;
+        rebuilds.set(segment, false);
     }
 
     /**
@@ -198,6 +202,10 @@ public final class RepositionQueue {
                 .unrecoverable(unrecoverable);
     }
 
+    ActiveRebuilds rebuilds() {
+        return rebuilds;
+    }
+
     /** Whether anything is missing. */
     boolean isAnyMissing() {
         return missing[0] + missing[1] + missing[2] > 0;
@@ -224,10 +232,11 @@ public final class RepositionQueue {
         leave(segment, succeeded);
         reason(segment, Reason.NONE);
         count(segment, -1);
+        rebuilds.set(segment, false);
     }
 
     private static void leave(final Reposition segment, final boolean succeeded) {
-        final MovePicker.Pick pick = segment.pick;
+        final Pick pick = segment.pick;
         if (pick != null && segment.state == State.RUNNING) {
             pick.onEnded(succeeded);
         } else if (pick != null) {
@@ -246,7 +255,7 @@ public final class RepositionQueue {
     }
 
     private static boolean isLost(final Reposition segment, final Reason reason) {
-        return reason == Reason.SOURCES_LOST && !segment.isForBalance();
+        return reason == Reason.SOURCES_LOST && !segment.isOptional();
     }
 
     int poll(final long nowNs) {
@@ -405,6 +414,7 @@ public final class RepositionQueue {
                 lineUp(stuckMoves, 2);
             }
             segment.refusal = items.result();
+            rebuilds.set(segment, true);
             final boolean isNewlyLost =
                     reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
             if (segment.refusal == ResultCode.OK) {
@@ -422,7 +432,7 @@ public final class RepositionQueue {
             } else {
                 items.sbeSkip();
                 isAllGranted = false;
-                if (segment.isForBalance() && !mayWait(segment)) {
+                if (segment.isOptional() && !mayWait(segment)) {
                     drop(segment);
                     continue;
                 }
@@ -445,7 +455,7 @@ public final class RepositionQueue {
         return move.refusal == ResultCode.NO_SLOT && (move.pick == null || !move.pick.isWithdrawn());
     }
 
-    /** Balance needs no segment in particular. The reason stays for the listener to read. */
+    /** Its picker finds another, or this one again. The reason stays for the listener to read. */
     private void drop(final Reposition segment) {
         leave(segment, false);
         listener.onMoveRefused(segment);

@@ -3,6 +3,7 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.MoveGoal;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionEncoder.ItemsEncoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
@@ -148,6 +149,17 @@ public final class RepositionRequest extends ItemizedRequest {
      */
     public RepositionRequest forBalance() {
         item.forBalance(BooleanType.TRUE);
+        return this;
+    }
+
+    /**
+     * What the move has to achieve, or be refused. Not read below feature level 4.
+     *
+     * @param goal default: {@link MoveGoal#NONE}.
+     * @return this.
+     */
+    public RepositionRequest goal(final MoveGoal goal) {
+        item.goal(goal);
         return this;
     }
 

@@ -212,7 +212,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     private ExtentProtocol newProtocol() {
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
         final ExtentProtocol started = new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
-        keeper.balance(started);
+        keeper.attach(started, true);
         return started;
     }
 

@@ -1,0 +1,105 @@
+package io.stowage.client.blocking;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CheckStopEncoder;
+import io.stowage.codecs.CheckStopReplyDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.SpreadQueryEncoder;
+import io.stowage.codecs.SpreadReplyDecoder;
+import io.stowage.codecs.SpreadReportState;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopLockQueryEncoder;
+import io.stowage.codecs.StopLockReplyDecoder;
+import io.stowage.codecs.StopMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.DirectBuffer;
+
+/** What the data survives, and whether nodes may stop, as {@link BlockingQueries#safety} offers it. All of it needs feature level 4. */
+public final class SafetyQueries {
+    private final BlockingQueries queries;
+
+    SafetyQueries(final BlockingQueries queries) {
+        this.queries = queries;
+    }
+
+    /**
+     * What the data survives.
+     *
+     * @return one for each pool and tier that has capacity or data; none below feature level 4, where nothing is known.
+     */
+    public List<SpreadRow> spread() {
+        return BlockingQueries.listing(SpreadRow::of, after -> {
+            final DirectBuffer frame =
+                    queries.send(queries.begin(new SpreadQueryEncoder()).after(after));
+            if (isNotOffered(frame)) {
+                return new BlockingQueries.Page<SpreadReplyDecoder.RowsDecoder>(0, List.of());
+            }
+            final SpreadReplyDecoder reply = BlockingQueries.decode(frame, new SpreadReplyDecoder());
+            return new BlockingQueries.Page<>(reply.next(), reply.rows());
+        });
+    }
+
+    /**
+     * Whose spread reports can be relied on.
+     *
+     * @return all extent managers; none from a server before version 0.4.
+     */
+    public List<SpreadReporterRow> reporters() {
+        return queries.ems(row -> row.spreadReport() == SpreadReportState.NULL_VAL
+                ? null
+                : new SpreadReporterRow((int) row.em(), row.spreadReport(), row.spreadReportAgeMs()));
+    }
+
+    /**
+     * Who holds the stop lock.
+     *
+     * @return empty if it is free, and below feature level 4.
+     */
+    public Optional<StopLock> stopLock() {
+        final DirectBuffer frame = queries.send(queries.begin(new StopLockQueryEncoder()));
+        if (isNotOffered(frame)) {
+            return Optional.empty();
+        }
+        final StopLockReplyDecoder reply = BlockingQueries.decode(frame, new StopLockReplyDecoder());
+        return reply.owner() == 0
+                ? Optional.empty()
+                : Optional.of(new StopLock(reply.owner(), reply.holder(), reply.leftMs(), (int) reply.nodes()));
+    }
+
+    /**
+     * Asks the extent managers whether a set of nodes may stop, or reads their answer. This is a command, so it needs a {@link BlockingOperator}. It is
+     * idempotent: where the outcome is unknown, send it again.
+     *
+     * @param request who asks what.
+     * @return the answer as of now, or the refusal.
+     */
+    public StopResult checkStop(final StopRequest request) {
+        final CheckStopEncoder command = queries.begin(new CheckStopEncoder())
+                .owner(request.owner())
+                .durationMs(request.durationMs())
+                .domain(Integer.toUnsignedLong(request.domain()))
+                .mode(request.mode())
+                .holder(request.holder());
+        final CheckStopEncoder.NodesEncoder set =
+                command.nodesCount(request.nodes().size());
+        request.nodes().forEach(node -> set.next().node(Integer.toUnsignedLong(node)));
+        final DirectBuffer frame = queries.send(command);
+        final Outcome outcome = BlockingQueries.outcome(frame);
+        if (!outcome.isOk() || request.mode() == StopMode.RELEASE) {
+            return new StopResult(outcome, StopAnswer.NOT_KNOWN, false, List.of());
+        }
+        final CheckStopReplyDecoder reply = BlockingQueries.decode(frame, new CheckStopReplyDecoder());
+        final List<StopResult.Em> ems = new ArrayList<>();
+        reply.ems()
+                .forEach(em -> ems.add(new StopResult.Em(
+                        (int) em.em(), em.basis(), em.unreadable(), em.example(), em.unverified(), em.lastCopy())));
+        return new StopResult(outcome, reply.answer(), reply.held() == BooleanType.TRUE, List.copyOf(ems));
+    }
+
+    private static boolean isNotOffered(final DirectBuffer frame) {
+        final Reason reason = BlockingQueries.outcome(frame).reason();
+        return reason == Reason.UNKNOWN_TEMPLATE || reason == Reason.NOT_AVAILABLE;
+    }
+}

@@ -1,0 +1,84 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ChunkStateChangedDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+
+/**
+ * A chunk's failure domains and state, as the server listed them.
+ *
+ * @param brick    id of its brick; without one, the negated id of its node.
+ * @param tiers    a bit for each tier in which it has capacity.
+ * @param stopping a bit for each stop check whose set has its node.
+ */
+record ChunkLocation(
+        int id,
+        int pool,
+        int node,
+        int brick,
+        int rack,
+        int zone,
+        int tiers,
+        int stopping,
+        Health health,
+        AdminState adminState,
+        Isolation isolation) {
+
+    static ChunkLocation of(final ChunksReplyDecoder.RowsDecoder row) {
+        final int node = (int) row.node();
+        return new ChunkLocation(
+                (int) row.chunk(),
+                (int) row.pool(),
+                node,
+                row.brick() == 0 ? -node : (int) row.brick(),
+                (int) row.rack(),
+                (int) row.zone(),
+                (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
+                        | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0),
+                row.stopping(),
+                row.health(),
+                row.adminState(),
+                row.isolation());
+    }
+
+    ChunkLocation with(final ChunkStateChangedDecoder state) {
+        return new ChunkLocation(
+                id,
+                pool,
+                node,
+                brick,
+                rack,
+                zone,
+                tiers,
+                stopping,
+                state.health(),
+                state.adminState(),
+                state.isolation());
+    }
+
+    /** Its domain at a level of {@link FleetView}; above the zones that is its pool. */
+    int domain(final int level) {
+        return switch (level) {
+            case FleetView.CHUNK -> id;
+            case FleetView.NODE -> node;
+            case FleetView.BRICK -> brick;
+            case FleetView.RACK -> rack;
+            case FleetView.ZONE -> zone;
+            default -> pool;
+        };
+    }
+
+    boolean isReachable() {
+        return (health == Health.HEALTHY || health == Health.WARNING) && adminState != AdminState.REMOVED;
+    }
+
+    boolean takesSegments(final int tier) {
+        return health == Health.HEALTHY
+                && adminState == AdminState.IN_USE
+                && isolation == Isolation.NONE
+                && (tiers & (1 << tier)) != 0;
+    }
+}

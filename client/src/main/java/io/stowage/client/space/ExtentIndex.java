@@ -1,0 +1,199 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.Tier;
+import java.util.Arrays;
+import org.agrona.collections.Int2IntHashMap;
+import org.agrona.collections.IntArrayList;
+
+/**
+ * A compact copy of where the segments of all extents are, from which {@link ExtentProtocol#reportSpread} counts what they survive. The application fills it
+ * from its table, and updates it whenever it changes the table.
+ *
+ * <p>An extent takes 12 bytes and 4 for each segment, with up to a quarter more as room to grow. Extents are hashed into 4,096 buckets, and no operation
+ * touches more than one. Not thread-safe.
+ */
+public final class ExtentIndex {
+    static final int BUCKETS = 4_096;
+
+    // A bucket is its used length, followed by records: id (two ints), shape, and for each segment the ordinal of its
+    // chunk, complemented if it is stale.
+    static final int FIRST = 1;
+    private static final int SHAPE = 2;
+    private static final int SEGMENTS = 3;
+    private static final int[] EMPTY = {FIRST};
+
+    // The shape, from the lowest bit: segments (6), needed (6), tier (1), refusal mark (16).
+    private static final int COUNT_BITS = 6;
+    private static final int COUNT_MASK = (1 << COUNT_BITS) - 1;
+    private static final int TIER_SHIFT = 2 * COUNT_BITS;
+    private static final int MARK_SHIFT = TIER_SHIFT + 1;
+
+    /** Is called with -1 before a record changes or goes, and with 1 after it has changed or come. */
+    @FunctionalInterface
+    interface Observer {
+        void onRecord(int bucket, int offset, int sign);
+    }
+
+    private final int[][] buckets = new int[BUCKETS][];
+    private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
+    private final IntArrayList chunkIds = new IntArrayList();
+    private Observer observer = (_, _, _) -> {};
+
+    /** An empty index. */
+    public ExtentIndex() {
+        Arrays.fill(buckets, EMPTY);
+    }
+
+    /**
+     * Adds an extent, or replaces the one of that id.
+     *
+     * @param id     the application's own.
+     * @param tier   of its segments.
+     * @param needed how many segments hold all its data: 1 for replicas, k for an erasure code.
+     * @param chunks id of the chunk of each segment; 1 to 63 of them.
+     * @param stale  bit n is set if segment n has missed a write, or is gone from its disk.
+     * @throws IllegalArgumentException if no extent can be like that; nothing is changed.
+     */
+    public void put(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
+        if (needed < 1 || needed > chunks.length || chunks.length > COUNT_MASK) {
+            throw new IllegalArgumentException("extent " + id + " has " + chunks.length + " segments and needs "
+                    + needed + "; it must have at most " + COUNT_MASK + ", and need from 1 to all of them");
+        }
+        if (tier != Tier.CAPACITY && tier != Tier.PERFORMANCE) {
+            throw new IllegalArgumentException(
+                    "extent " + id + " has the tier " + tier + "; it must be CAPACITY or PERFORMANCE");
+        }
+        remove(id);
+        final int bucket = bucketOf(id);
+        final int offset = buckets[bucket][0];
+        final int[] records = resize(bucket, offset + SEGMENTS + chunks.length);
+        records[offset] = (int) (id >>> Integer.SIZE);
+        records[offset + 1] = (int) id;
+        records[offset + SHAPE] = chunks.length | (needed << COUNT_BITS) | (tier.value() << TIER_SHIFT);
+        for (int i = 0; i < chunks.length; i++) {
+            final int ordinal = ordinal(chunks[i]);
+            records[offset + SEGMENTS + i] = (stale & (1L << i)) == 0 ? ordinal : ~ordinal;
+        }
+        observer.onRecord(bucket, offset, 1);
+    }
+
+    /**
+     * Removes an extent.
+     *
+     * @param id of the extent; nothing happens if it is not there.
+     */
+    public void remove(final long id) {
+        final int bucket = bucketOf(id);
+        final int offset = find(id);
+        if (offset != 0) {
+            observer.onRecord(bucket, offset, -1);
+            final int[] records = buckets[bucket];
+            final int next = next(records, offset);
+            System.arraycopy(records, next, records, offset, records[0] - next);
+            resize(bucket, records[0] - (next - offset));
+        }
+    }
+
+    /** {@return the heap that the extents take, bytes} */
+    public long memoryBytes() {
+        return Arrays.stream(buckets)
+                .mapToLong(records -> (long) records.length * Integer.BYTES)
+                .sum();
+    }
+
+    private int[] resize(final int bucket, final int length) {
+        final int[] records = buckets[bucket];
+        if (length > records.length || length < records.length / 4) {
+            buckets[bucket] = Arrays.copyOf(records, length + length / 4);
+        }
+        buckets[bucket][0] = length;
+        return buckets[bucket];
+    }
+
+    void observe(final Observer newObserver) {
+        observer = newObserver;
+    }
+
+    /** Marks an extent whose move was refused, until it changes. */
+    void mark(final long id, final char mark) {
+        final int bucket = bucketOf(id);
+        final int offset = find(id);
+        if (offset != 0) {
+            observer.onRecord(bucket, offset, -1);
+            final int[] records = buckets[bucket];
+            records[offset + SHAPE] = (records[offset + SHAPE] & ((1 << MARK_SHIFT) - 1)) | (mark << MARK_SHIFT);
+            observer.onRecord(bucket, offset, 1);
+        }
+    }
+
+    /** The dense number of a chunk, which it keeps. */
+    int ordinal(final int chunkId) {
+        final int known = ordinals.get(chunkId);
+        if (known >= 0) {
+            return known;
+        }
+        ordinals.put(chunkId, chunkIds.size());
+        chunkIds.addInt(chunkId);
+        return chunkIds.size() - 1;
+    }
+
+    int ordinals() {
+        return chunkIds.size();
+    }
+
+    int chunkId(final int ordinal) {
+        return chunkIds.getInt(ordinal);
+    }
+
+    static int bucketOf(final long id) {
+        return (int) ((id * 0x9E37_79B9_7F4A_7C15L) >>> (Long.SIZE - Integer.numberOfTrailingZeros(BUCKETS)));
+    }
+
+    /** The offset of an extent in its bucket; 0: it is not there. */
+    int find(final long id) {
+        final int[] records = buckets[bucketOf(id)];
+        for (int offset = FIRST; offset < records[0]; offset = next(records, offset)) {
+            if (id(records, offset) == id) {
+                return offset;
+            }
+        }
+        return 0;
+    }
+
+    int[] records(final int bucket) {
+        return buckets[bucket];
+    }
+
+    static int end(final int[] records) {
+        return records[0];
+    }
+
+    static int next(final int[] records, final int offset) {
+        return offset + SEGMENTS + width(records, offset);
+    }
+
+    static long id(final int[] records, final int offset) {
+        return ((long) records[offset] << Integer.SIZE) | Integer.toUnsignedLong(records[offset + 1]);
+    }
+
+    static int width(final int[] records, final int offset) {
+        return records[offset + SHAPE] & COUNT_MASK;
+    }
+
+    static int needed(final int[] records, final int offset) {
+        return (records[offset + SHAPE] >>> COUNT_BITS) & COUNT_MASK;
+    }
+
+    static int tier(final int[] records, final int offset) {
+        return (records[offset + SHAPE] >>> TIER_SHIFT) & 1;
+    }
+
+    static char markOf(final int[] records, final int offset) {
+        return (char) (records[offset + SHAPE] >>> MARK_SHIFT);
+    }
+
+    /** The ordinal of a segment's chunk; negative if the segment is stale. */
+    static int segment(final int[] records, final int offset, final int index) {
+        return records[offset + SEGMENTS + index];
+    }
+}

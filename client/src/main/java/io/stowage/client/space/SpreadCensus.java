@@ -1,0 +1,179 @@
+package io.stowage.client.space;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The counts over all extents of an index, for one {@link FleetView}. It scans the buckets in slices. A change in a bucket that it has passed is applied to
+ * the counts at once, so that they stay exact during the scan and after it.
+ */
+final class SpreadCensus {
+    /** The work of one slice, in pairs of segments: 8,192 extents of three. */
+    static final int SLICE = 8_192 * 9;
+
+    static final int CHECKS = 8;
+
+    /** The counts of one tier of one pool, as in {@code ReportSpread}. */
+    static final class Row {
+        final int pool;
+        final int tier;
+
+        /** By level, and by the losses that they survive. */
+        final int[][] survival = new int[FleetView.LEVELS][ExtentSpread.MOST_LOSSES + 1];
+
+        int extents;
+        int unreadable;
+        int degraded;
+        int movesWaiting;
+        int movesRefused;
+
+        private Row(final int pool, final int tier) {
+            this.pool = pool;
+            this.tier = tier;
+        }
+    }
+
+    /** The answer to one stop check, as in {@code ReportSpread}. */
+    static final class Answer {
+        int unreadable;
+        int unverified;
+        int lastCopy;
+        long example;
+        private boolean hasExample;
+    }
+
+    private final ExtentIndex index;
+    private final FleetView view;
+    private final ExtentSpread extent;
+    private final List<Row> rows = new ArrayList<>();
+    private final Answer[] answers = new Answer[CHECKS];
+    private final int[] waitingByBucket = new int[ExtentIndex.BUCKETS];
+    private final int[] refusedByBucket = new int[ExtentIndex.BUCKETS];
+    private int poorExtents;
+    private int scanned;
+
+    SpreadCensus(final ExtentIndex index, final FleetView view) {
+        this.index = index;
+        this.view = view;
+        extent = new ExtentSpread(view);
+        Arrays.setAll(answers, _ -> new Answer());
+    }
+
+    /** Scans one slice; true once all is scanned. */
+    boolean scan() {
+        for (int work = 0; work < SLICE && scanned < ExtentIndex.BUCKETS; ) {
+            final int bucket = scanned++;
+            final int[] records = index.records(bucket);
+            for (int offset = ExtentIndex.FIRST;
+                    offset < ExtentIndex.end(records);
+                    offset = ExtentIndex.next(records, offset)) {
+                count(bucket, offset, 1);
+                work += cost(records, offset);
+            }
+        }
+        return scanned == ExtentIndex.BUCKETS;
+    }
+
+    /** What judging an extent counts towards a {@link #SLICE}. */
+    static int cost(final int[] records, final int offset) {
+        final int width = Math.max(3, ExtentIndex.width(records, offset));
+        return width * width;
+    }
+
+    /** Adds an extent to the counts, or subtracts it, unless the scan has yet to reach it. */
+    void count(final int bucket, final int offset, final int sign) {
+        if (bucket >= scanned) {
+            return;
+        }
+        final int[] records = index.records(bucket);
+        extent.load(records, offset);
+        final Row row = row(extent.pool(), extent.tier());
+        row.extents += sign;
+        for (int level = 0; level < FleetView.LEVELS; level++) {
+            row.survival[level][extent.survives(level)] += sign;
+        }
+        row.unreadable += extent.isReadable() ? 0 : sign;
+        row.degraded += extent.isDegraded() ? sign : 0;
+        if (extent.bestMove() != ExtentSpread.NO_MOVE) {
+            poorExtents += sign;
+            if (isRefused(records, offset)) {
+                row.movesRefused += sign;
+                refusedByBucket[bucket] += sign;
+            } else {
+                row.movesWaiting += sign;
+                waitingByBucket[bucket] += sign;
+            }
+        }
+        for (int checks = extent.isReadable() ? extent.stopping() : 0; checks != 0; checks &= checks - 1) {
+            answer(Integer.numberOfTrailingZeros(checks), sign);
+        }
+    }
+
+    private void answer(final int check, final int sign) {
+        final Answer answer = answers[check];
+        final int spare = extent.spareAfterStop(check, false);
+        if (spare < 0) {
+            answer.unreadable += sign;
+            if (sign > 0 && !answer.hasExample) {
+                answer.example = extent.id();
+            }
+            answer.hasExample = sign > 0 || (answer.hasExample && answer.example != extent.id());
+        } else if (extent.spareAfterStop(check, true) < 0) {
+            answer.unverified += sign;
+        } else if (spare == 0) {
+            answer.lastCopy += sign;
+        }
+    }
+
+    private Row row(final int pool, final int tier) {
+        for (int i = 0; i < rows.size(); i++) {
+            if (rows.get(i).pool == pool && rows.get(i).tier == tier) {
+                return rows.get(i);
+            }
+        }
+        rows.add(new Row(pool, tier));
+        return rows.getLast();
+    }
+
+    /** Whether the example of an answer has been repaired or deleted, and only a new scan finds another. */
+    boolean lacksExample() {
+        for (final Answer answer : answers) {
+            if (answer.unreadable > 0 && !answer.hasExample) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    FleetView view() {
+        return view;
+    }
+
+    List<Row> rows() {
+        return rows;
+    }
+
+    Answer answer(final int check) {
+        return answers[check];
+    }
+
+    /** Extents that a move would spread better. */
+    int poorExtents() {
+        return poorExtents;
+    }
+
+    boolean hasPoorExtents(final int bucket, final boolean refusedToo) {
+        return waitingByBucket[bucket] > 0 || (refusedToo && refusedByBucket[bucket] > 0);
+    }
+
+    boolean isRefused(final int[] records, final int offset) {
+        return ExtentIndex.markOf(records, offset) == view.refusalMark();
+    }
+
+    /** Judges an extent by this view; valid until the index changes or the next call. */
+    ExtentSpread judge(final int[] records, final int offset) {
+        extent.load(records, offset);
+        return extent;
+    }
+}

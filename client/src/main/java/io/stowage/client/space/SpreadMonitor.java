@@ -1,0 +1,142 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.ChunkStateChangedDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a {@link SpreadCensus} of the application's extents up to date: it follows the chunks, and scans the index again after each change of them. The
+ * previous census stays in force, and exact for its own view, until the scan ends.
+ */
+final class SpreadMonitor implements ChunkListing.Listener {
+    /** How often it looks for disks that were verified or put in doubt, while a stop check runs. */
+    private static final long VERIFIED_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final ExtentIndex index;
+    private final IntPredicate isVerified;
+    private final ChunkListing listing;
+    private final Int2ObjectHashMap<ChunkLocation> chunks = new Int2ObjectHashMap<>();
+
+    /** Of the last complete listing of this session; 0: there is none, or the server is below feature level 4. */
+    private long safetyVersion;
+
+    private long topologyVersion;
+    private boolean isOutdated;
+    private @Nullable SpreadCensus complete;
+    private @Nullable SpreadCensus scanning;
+
+    /** A scan is abandoned for a newer view only once, or none might end while the chunks keep changing. */
+    private boolean wasRestarted;
+
+    private long verifiedAtNs;
+    private long revision;
+
+    SpreadMonitor(final ExtentIndex index, final IntPredicate isVerified, final ChunkListing listing) {
+        this.index = index;
+        this.isVerified = isVerified;
+        this.listing = listing;
+        index.observe(this::onRecord);
+    }
+
+    private void onRecord(final int bucket, final int offset, final int sign) {
+        revision++;
+        if (complete != null) {
+            complete.count(bucket, offset, sign);
+        }
+        if (scanning != null) {
+            scanning.count(bucket, offset, sign);
+        }
+    }
+
+    @Override
+    public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
+        put(ChunkLocation.of(row));
+    }
+
+    @Override
+    public void onListed(final IntHashSet ids) {
+        isOutdated |= chunks.keySet().removeIfInt(id -> !ids.contains(id)) || safetyVersion != listing.safetyVersion();
+        safetyVersion = listing.safetyVersion();
+        topologyVersion = listing.topologyVersion();
+    }
+
+    @Override
+    public void onStateChanged(final ChunkStateChangedDecoder event) {
+        final ChunkLocation known = chunks.get((int) event.chunk());
+        if (known != null) {
+            put(known.with(event));
+        }
+    }
+
+    private void put(final ChunkLocation chunk) {
+        isOutdated |= !chunk.equals(chunks.put(chunk.id(), chunk));
+    }
+
+    /** The next session may be with a restored server, whose versions mean something else. */
+    void onDisconnected() {
+        safetyVersion = 0;
+        complete = null;
+        scanning = null;
+    }
+
+    int poll(final long nowNs) {
+        if (safetyVersion == 0) {
+            return 0;
+        }
+        if (scanning == null
+                && complete != null
+                && complete.view().checks() != 0
+                && Math.abs(nowNs - verifiedAtNs) >= VERIFIED_NS) {
+            verifiedAtNs = nowNs;
+            isOutdated |= complete.lacksExample() || isVerifiedOtherwise(complete.view());
+        }
+        if (isOutdated && (scanning == null || (!wasRestarted && scanning.view().safetyVersion() != safetyVersion))) {
+            isOutdated = false;
+            wasRestarted = scanning != null;
+            scanning = new SpreadCensus(
+                    index, new FleetView(chunks.values(), index, isVerified, safetyVersion, topologyVersion));
+        }
+        if (scanning == null) {
+            return 0;
+        }
+        if (scanning.scan()) {
+            complete = scanning;
+            scanning = null;
+            revision++;
+        }
+        return 1;
+    }
+
+    private boolean isVerifiedOtherwise(final FleetView view) {
+        for (int ordinal = 0; ordinal < index.ordinals(); ordinal++) {
+            if (view.isReachable(ordinal) && view.isVerified(ordinal) != isVerified.test(index.chunkId(ordinal))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Null until the first scan of this session has ended. */
+    @Nullable
+    SpreadCensus census() {
+        return complete;
+    }
+
+    /** Changes whenever the census may have. */
+    long revision() {
+        return revision;
+    }
+
+    ExtentIndex index() {
+        return index;
+    }
+
+    @Nullable
+    ChunkLocation chunk(final int id) {
+        return chunks.get(id);
+    }
+}
