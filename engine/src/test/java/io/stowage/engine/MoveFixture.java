@@ -23,6 +23,7 @@ import io.stowage.codecs.TargetsReplyDecoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Change;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.state.RulesLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -47,6 +48,15 @@ final class MoveFixture extends EngineFixture {
     private int chunks;
 
     MoveFixture() {
+        this(RulesLevel.NEWEST);
+    }
+
+    MoveFixture(final int level) {
+        this(Limits.small(), level);
+    }
+
+    MoveFixture(final Limits limits, final int level) {
+        super(limits, level);
         setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
         setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
         setConfig(ConfigKey.EM_SESSION_TIMEOUT_MS, 100_000);

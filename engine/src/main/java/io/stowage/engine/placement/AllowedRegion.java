@@ -2,12 +2,16 @@ package io.stowage.engine.placement;
 
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
+import org.jspecify.annotations.Nullable;
 
 /** What the next segment may be chosen from: of its pool all but the excluded chunks, or what of that the preferred zone suggests. */
 final class AllowedRegion {
+    private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final TopologyOrder order;
@@ -16,7 +20,11 @@ final class AllowedRegion {
     /** Nodes are left out that the extent could do without. */
     private boolean isConfined;
 
+    /** The critical nodes, where all between them is left out. */
+    private @Nullable CriticalNodes critical;
+
     AllowedRegion(final Tables tables, final TopologyOrder order, final Region region) {
+        cluster = tables.cluster;
         chunks = tables.chunks;
         nodes = tables.nodes;
         this.order = order;
@@ -26,29 +34,41 @@ final class AllowedRegion {
     /** Starts a request, for which the whole pool is allowed. */
     void begin(final PlacementRequest asked) {
         request = asked;
+        critical = null;
         all();
     }
 
     /** Starts an extent, or the same one again. */
     void startAgain() {
         if (request.preferredZone() != RowTable.NONE || isConfined) {
-            all();
-            isConfined = false;
+            release();
         }
+    }
+
+    private void release() {
+        critical = null;
+        isConfined = false;
+        all();
     }
 
     /**
      * Allows critical nodes alone, where there are enough for all segments: any of them will do then, and what is preferred decides. False where
-     * the others cannot be left out.
+     * the others cannot be left out: below level 4, beside a preferred zone or very many others.
      */
-    boolean confineTo(final CriticalNodes critical) {
-        final int others = critical.others();
+    boolean confineTo(final CriticalNodes needed) {
+        final int others = needed.others();
+        if (others > 0 && cluster.level() >= RulesLevel.V0_4) {
+            critical = needed;
+            isConfined = true;
+            all();
+            return true;
+        }
         if (request.preferredZone() != RowTable.NONE
                 || others + request.excludedCount() > PlacementRequest.MAX_EXCLUDED) {
             return others == 0;
         }
-        for (int i = critical.count(); i < critical.count() + others; i++) {
-            region.exclude(critical.start(i), critical.end(critical.start(i)));
+        for (int i = needed.count(); i < needed.count() + others; i++) {
+            region.exclude(needed.start(i), needed.end(needed.start(i)));
         }
         isConfined = others > 0;
         return true;
@@ -58,8 +78,7 @@ final class AllowedRegion {
     boolean widen() {
         final boolean isWidened = isConfined;
         if (isWidened) {
-            all();
-            isConfined = false;
+            release();
         }
         return isWidened;
     }
@@ -113,5 +132,24 @@ final class AllowedRegion {
                 region.exclude(position, position + 1);
             }
         }
+        if (critical != null) {
+            excludeAllBut(critical);
+        }
+    }
+
+    /** They are in no order, and fewer than twice the segments of an extent. */
+    private void excludeAllBut(final CriticalNodes needed) {
+        int last = 0;
+        for (int i = 0; i < needed.count(); i++) {
+            int gap = 0;
+            for (int other = 0; other < needed.count(); other++) {
+                if (needed.start(other) < needed.start(i)) {
+                    gap = Math.max(gap, needed.end(needed.start(other)));
+                }
+            }
+            region.exclude(gap, needed.start(i));
+            last = Math.max(last, needed.end(needed.start(i)));
+        }
+        region.exclude(last, order.poolEnd(request.pool()));
     }
 }

@@ -10,7 +10,7 @@ import io.stowage.engine.table.RowTable;
 
 /**
  * An interval of the order of all chunks without some intervals of it: what a segment may be drawn from. The intervals are
- * domains and single chunks, so that of two of them one holds the other or they are apart; they are kept sorted and apart.
+ * kept sorted and apart; those that overlap are merged.
  *
  * <pre>
  *   low        out[0]            out[1]                 high
@@ -115,8 +115,8 @@ final class Region {
 
     /** Takes an interval out; nothing where it is empty, outside or out already. */
     void exclude(final int from, final int to) {
-        final int start = Math.max(from, low);
-        final int end = Math.min(to, high);
+        int start = Math.max(from, low);
+        int end = Math.min(to, high);
         if (start >= end) {
             return;
         }
@@ -125,7 +125,12 @@ final class Region {
             if (holds(start(out[i]), end(out[i]), start, end)) {
                 return;
             }
-            holdsOthers |= holds(start, end, start(out[i]), end(out[i]));
+            if ((start(out[i]) - end & start - end(out[i])) < 0) {
+                // They overlap, and become one.
+                start = Math.min(start, start(out[i]));
+                end = Math.max(end, end(out[i]));
+                holdsOthers = true;
+            }
         }
         if (holdsOthers) {
             removeWithin(start, end);

@@ -33,9 +33,8 @@ public final class CriticalHosts {
                 critical.add(each);
             }
         });
-        final boolean areAllCritical = critical.size() == rooms.size();
         critical.removeIf(each -> cluster.segmentsIn(request.existing(), host, each) > 0);
-        isAnyGood = critical.size() >= request.segments() && (request.preferredZone() == 0 || areAllCritical);
+        isAnyGood = critical.size() >= request.segments();
     }
 
     /** Not to a lone segment; and not where strict spread has too few hosts, so that segments share them. */
