@@ -4,16 +4,23 @@ import static io.stowage.engine.EngineFixture.EXTENT;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.CreatePoolEncoder;
+import io.stowage.codecs.EmsQueryEncoder;
+import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.RulesLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which extents are the widest of a pool: those that are there, and not those that once were. */
 class ExtentWidthsTest {
@@ -88,6 +95,43 @@ class ExtentWidthsTest {
                 .isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({RulesLevel.V0_3 + ", 3", RulesLevel.V0_4 + ", 1"})
+    void shouldCountAnExtentThatWasCutDownAsTheNarrowest(final int level, final int narrowest) {
+        fixture.close();
+        fixture = new EngineFixture(level);
+        aPoolAndTwoExtentManagers();
+        fixture.reserve(1, 1, Provision.THICK, 3, 2);
+
+        for (int version = 2; version <= 3; version++) {
+            report(1, version, 1 << 1 | 1 << 3 | 1 << 7, ONE_SEGMENT);
+            assertThat(narrowest()).isEqualTo(narrowest);
+            assertThat(widest()).isEqualTo(3);
+        }
+        report(1, 4, 1 << 3, ONE_SEGMENT);
+        assertThat(narrowest()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNotCountANarrowExtentThatWasGrantedInAnotherPool() {
+        fixture.local.require(fixture.local.submit(fixture.local
+                .begin(new CreatePoolEncoder(), fixture.operator())
+                .name("scratch")
+                .encodedLength()));
+        fixture.local.require(fixture.local.registerChunk(
+                fixture.operator(), IpAddresses.parse("10.9.0.1"), 10_000, "scratch", 0, 0));
+        final int scratch = fixture.chunk();
+        fixture.keepAlive(scratch, 1, -1, 20 * GIB, 0);
+        fixture.reserve(1, 1, Provision.THICK, 3, 1);
+        final ReserveForAllocationWriter single = fixture.local.allocation(fixture.em(1, 1), 1);
+        single.item(0).pool(2).extents(1).replicas((short) 1);
+        fixture.local.require(fixture.local.submit(single.encodedLength()));
+
+        report(1, 2, 1 << 1 | 1 << 3, ONE_SEGMENT, new Row(scratch, Provision.THICK, 1, EXTENT));
+
+        assertThat(narrowest()).isEqualTo(3);
+    }
+
     @Test
     void shouldTakeOverWhatTheRulesOfBeforeKnew() {
         fixture.close();
@@ -123,6 +167,15 @@ class ExtentWidthsTest {
         fixture.reportBegin(em, version);
         fixture.reportRows(em, version, rows);
         fixture.reportEnd(em, version, rows.length, EngineFixture.checksum(rows), widths);
+    }
+
+    /** Of extent manager 1 on chunk 1. */
+    private int narrowest() {
+        fixture.local.submit(fixture.local
+                .begin(new EmsQueryEncoder(), fixture.operator())
+                .ofChunk(1)
+                .encodedLength());
+        return fixture.local.reply(new EmsReplyDecoder()).rows().next().chunkNarrowest();
     }
 
     private int widest() {

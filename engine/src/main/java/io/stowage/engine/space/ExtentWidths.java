@@ -67,17 +67,37 @@ public final class ExtentWidths {
 
     /** A report took effect; all that it {@link #held} was told. */
     void reported(final int em, final long version, final long told) {
+        final long ungranted = cluster.level() >= RulesLevel.V0_4 ? told & ~knownAnywhere(em) : 0;
         for (int pool = 0; pool < pools.highWater() && cluster.level() >= RulesLevel.V0_3; pool++) {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
                 final int at = pool * SpaceClass.TIERS + tier;
-                settle(em, pool, tier, version, isHeld[at], told);
+                settle(em, pool, tier, version, isHeld[at], told, ungranted);
                 isHeld[at] = false;
             }
         }
     }
 
+    private long knownAnywhere(final int em) {
+        long known = 0;
+        for (int at = 0; at < pools.highWater() * SpaceClass.TIERS; at++) {
+            final int row = widths.find(em, at / SpaceClass.TIERS, at % SpaceClass.TIERS);
+            known |= row == RowTable.NONE ? 0 : known(row);
+        }
+        return known;
+    }
+
+    private long known(final int row) {
+        return widths.reported(row) | widths.newest(row) | widths.before(row);
+    }
+
     private void settle(
-            final int em, final int pool, final int tier, final long version, final boolean holds, final long told) {
+            final int em,
+            final int pool,
+            final int tier,
+            final long version,
+            final boolean holds,
+            final long told,
+            final long ungranted) {
         final int found = widths.find(em, pool, tier);
         final int row = found == RowTable.NONE && holds && told != NOT_TOLD ? widths.create(em, pool, tier) : found;
         if (row == RowTable.NONE) {
@@ -85,11 +105,13 @@ public final class ExtentWidths {
         }
         final long newest = widths.version(row) >= version ? widths.newest(row) : 0;
         final long before = widths.version(row) > version ? widths.before(row) : 0;
-        final long known = widths.reported(row) | widths.newest(row) | widths.before(row);
+        final long known = known(row);
         // What it has elsewhere it need not have here: of what it tells, only that counts which it was granted here, if
         // we know of any.
         final long here = told == NOT_TOLD ? known : (known & told) == 0 ? told : known & told;
-        final long reported = holds ? here : 0;
+        // A width that was granted nowhere may be that of an extent which was cut down here.
+        final long cutDown = ungranted & (Long.highestOneBit(known | 1) - 1);
+        final long reported = holds ? here | cutDown : 0;
         if ((reported | newest | before) == 0) {
             widths.remove(row);
         } else {

@@ -9,7 +9,8 @@ import java.util.TreeSet;
 
 /**
  * How many segments the extents have that are in use. An extent manager has in a tier of a pool what it was granted there, until a report covers that. Of what was
- * covered, those widths are left that the report tells; one that tells none leaves all. Where it holds nothing any more, nothing is left.
+ * covered, those widths are left that the report tells; one that tells none leaves all. A width that it was granted nowhere counts wherever it had wider extents, which it may have cut
+ * down. Where it holds nothing any more, nothing is left.
  */
 public final class WidthModel {
     /** Whose extents, and where. */
@@ -50,12 +51,16 @@ public final class WidthModel {
     public void reported(
             final int em, final long version, final Set<Integer> told, final Map<Integer, Set<Tier>> held) {
         held.forEach((pool, tiers) -> tiers.forEach(tier -> known(new Place(em, pool, tier))));
+        final Set<Integer> ungranted = new TreeSet<>(told);
+        places.forEach((place, known) -> ungranted.removeAll(place.em == em ? known.all() : Set.of()));
         places.forEach((place, known) -> {
             if (place.em == em) {
+                final int widest = known.all().stream().max(Integer::compare).orElse(0);
                 final boolean holds = held.getOrDefault(place.pool, Set.of()).contains(place.tier);
                 final Set<Integer> left = holds ? left(known.all(), told) : Set.of();
                 known.reported.clear();
                 known.reported.addAll(left);
+                ungranted.stream().filter(width -> holds && width < widest).forEach(known.reported::add);
                 known.granted.headMap(version).clear();
             }
         });
