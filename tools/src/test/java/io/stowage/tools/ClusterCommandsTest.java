@@ -88,7 +88,7 @@ class ClusterCommandsTest {
                 .contains(
                         "health    ok\n",
                         "loss      if a chunk is lost, it can be rebuilt only on a further node: extents\n",
-                        "\n          have up to 3 segments, each on a node of its own\n");
+                        "\n          have up to 3 segments, and each needs a node of its own\n");
         final JsonNode loss =
                 server.run("status", "--json").json().get("headroom").get(0);
         assertThat(loss.get("widest").intValue()).isEqualTo(3);

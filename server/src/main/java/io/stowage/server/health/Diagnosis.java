@@ -61,6 +61,7 @@ public record Diagnosis(List<Finding> findings) {
             addChunks(findings, seen);
             DiskFindings.add(findings, seen);
             IdleFindings.add(findings, seen);
+            MinSpread.addFinding(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
             addRoom(findings, seen);
@@ -331,7 +332,7 @@ public record Diagnosis(List<Finding> findings) {
                                                 + (row.newBytes() + row.keptBytes() == 0 ? "; " + noRoom(seen) : ""))
                                 .needing(fill.usedBytes(), fill.usableBytes(), capacity, ""));
             }
-            final @Nullable WorstLoss loss = WorstLoss.of(row, seen.losses(), seen.fleet());
+            final @Nullable WorstLoss loss = seen.worstLoss(row);
             if (loss == null && !PoolRoom.isLosable(row)) {
                 exposed.add(InBrief.of(row, "may lose nothing now", "nothing may be lost now"));
             } else if (loss != null && loss.isWarned()) {

@@ -104,6 +104,11 @@ public enum HealthCode {
             "Nodes are in maintenance, and their chunks are not silent: they get nothing new.",
             "when the work is done, 'stowage node maintenance NODE off'",
             Level.WARN),
+    /** The setting of a single machine has outlived it. */
+    MIN_SPREAD_CHUNK(
+            "The cluster has several nodes, and `MIN_SPREAD` is `CHUNK`, as `stowage up` sets it: the segments of an extent may share a node, whose failure then takes them all.",
+            "'stowage config set MIN_SPREAD NODE', once there are as many nodes as an extent has segments; with fewer, new extents are refused. The setting moves no existing data",
+            Level.WARN),
     /** Chunks without a first keepalive. */
     CHUNK_UNHEARD(
             "Chunks are registered, and have sent no keepalive since: they get nothing.",

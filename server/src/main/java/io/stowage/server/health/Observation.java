@@ -19,6 +19,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a diagnosis is made of.
@@ -34,6 +35,7 @@ import java.util.Optional;
  * @param obstacles    extent managers that have lost data, or are silent.
  * @param holdings     of extent managers, and of chunks that are lost or being removed.
  * @param extent       that a chunk must be able to take.
+ * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
  * @param usable       extents that still fit into each tier of each pool.
  * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
@@ -54,6 +56,7 @@ public record Observation(
         List<ObstacleRow> obstacles,
         Holdings holdings,
         ExtentSize extent,
+        boolean areNodesApart,
         List<UsableRoomRow> usable,
         List<ThinRoom> thin,
         Moves moves,
@@ -96,6 +99,7 @@ public record Observation(
                 state.obstacles(),
                 Holdings.of(state, fleet),
                 extent,
+                MinSpread.isNode(config),
                 state.usableRoom(),
                 ThinRoom.of(state, headroom, losses, config),
                 moves,
@@ -131,6 +135,11 @@ public record Observation(
                 .findFirst();
     }
 
+    /** Null: the server is too old to tell. */
+    public @Nullable WorstLoss worstLoss(final HeadroomRow tier) {
+        return WorstLoss.of(tier, losses, fleet, areNodesApart);
+    }
+
     /** As in {@code pool default (CAPACITY tier)}. */
     public String place(final int pool, final Tier tier) {
         final String name = headroom.stream()
@@ -159,6 +168,7 @@ public record Observation(
                         obstacles,
                         holdings,
                         extent,
+                        areNodesApart,
                         usable,
                         thin,
                         moves,

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Tier;
 import java.util.List;
 import java.util.Locale;
@@ -15,16 +16,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param room  of the pool.
  * @param fleet with the names, where not all can be rebuilt.
+ * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
  */
-public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
+public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean areNodesApart) {
     private static final int PERCENT = 100;
 
     /** Of a pool's tier; null: the server is too old to tell. */
-    public static @Nullable WorstLoss of(final HeadroomRow room, final List<LossRow> losses, final Fleet fleet) {
+    public static @Nullable WorstLoss of(
+            final HeadroomRow room, final List<LossRow> losses, final Fleet fleet, final boolean areNodesApart) {
         return losses.stream()
                 .filter(loss -> loss.pool() == room.pool() && loss.tier() == room.tier())
                 .findFirst()
-                .map(loss -> new WorstLoss(room, loss, fleet))
+                .map(loss -> new WorstLoss(room, loss, fleet, areNodesApart))
                 .orElse(null);
     }
 
@@ -32,22 +35,31 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
         return loss.missingBytes() == 0;
     }
 
-    /** Whether no room on the nodes that are left would help, for they are fewer than an extent has segments. */
-    private boolean takesANode() {
-        return loss.rebuiltBytes() == 0
-                && (room.nodes() <= loss.widest() || loss.missingBytes() >= room.allocatedBytes());
+    /** Whether nodes are counted; else chunks, for another chunk of the same node may take a lost segment. */
+    private boolean isByNode() {
+        return areNodesApart || loss.domain() != FailureDomain.CHUNK;
+    }
+
+    /** Nodes or chunks that take segments. */
+    private int places() {
+        return isByNode() ? room.nodes() : room.chunks();
+    }
+
+    /** Whether no room on the nodes or chunks that are left would help, for they are fewer than an extent has segments. */
+    private boolean needsAnotherPlace() {
+        return loss.rebuiltBytes() == 0 && (places() <= loss.widest() || loss.missingBytes() >= room.allocatedBytes());
     }
 
     /** Whether something can be done about it. Three nodes with three replicas can never rebuild what is lost: that is how the site is made, and no fault. */
     public boolean isWarned() {
-        final long nodes = fleet.chunks().stream()
+        final long registered = fleet.chunks().stream()
                 .filter(chunk -> chunk.pool() == room.pool()
                         && chunk.adminState() == AdminState.IN_USE
                         && (room.tier() == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0)
-                .map(ChunkRow::node)
+                .map(chunk -> isByNode() ? chunk.node() : chunk.chunk())
                 .distinct()
                 .count();
-        return !isWhole() && !(takesANode() && Math.max(nodes, room.nodes()) <= loss.widest());
+        return !isWhole() && !(needsAnotherPlace() && Math.max(registered, places()) <= loss.widest());
     }
 
     /**
@@ -56,18 +68,20 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet) {
      * @param isMore whether something is lost or silent already.
      */
     public String text(final boolean isMore) {
-        final boolean isTight = room.nodes() <= loss.widest();
+        final boolean isTight = places() <= loss.widest();
         final String lost = " is lost" + (isMore ? " too" : "") + ", ";
-        if (takesANode()) {
+        if (needsAnotherPlace()) {
             return "if " + (isTight ? "a " + loss.domain().name().toLowerCase(Locale.ROOT) : domain()) + lost
-                    + "it can be rebuilt only on a further node: extents have up to "
-                    + Figures.count(loss.widest(), "segment") + ", each on a node of its own";
+                    + "it can be rebuilt only on a further " + (isByNode() ? "node" : "chunk") + ": extents have up to "
+                    + Figures.count(loss.widest(), "segment") + ", and each needs a "
+                    + (areNodesApart ? "node" : "chunk") + " of its own";
         }
         final long percent = PERCENT * (loss.rebuiltBytes() >> 10) / Math.max(1, loss.heldBytes() >> 10);
         return "if " + domain() + lost + (percent == 0 ? "nothing" : "about " + percent + " %")
                 + " of it can be rebuilt; "
                 + Figures.bytes(loss.missingBytes()) + " more on "
-                + (isTight ? "its node, or a further node," : "other nodes") + " makes it all";
+                + (!isByNode() ? "other chunks" : isTight ? "its node, or a further node," : "other nodes")
+                + " makes it all";
     }
 
     private String domain() {

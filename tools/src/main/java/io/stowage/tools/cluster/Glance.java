@@ -68,7 +68,7 @@ public final class Glance {
         final boolean isMore = seen.status().lost() + seen.status().disconnected() > 0;
         final boolean isRefusing =
                 ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
-        final WorstLoss worst = WorstLoss.of(row, seen.losses(), seen.fleet());
+        final WorstLoss worst = seen.worstLoss(row);
         final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
         if (isRefusing) {
             room.addFirst(Status.REFUSING);

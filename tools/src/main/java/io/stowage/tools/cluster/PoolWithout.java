@@ -15,6 +15,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.sim.scenario.EngineTarget;
 import io.stowage.sim.scenario.ScenarioRunner;
@@ -70,7 +71,8 @@ final class PoolWithout {
                 chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
         final List<String> warnings = new ArrayList<>();
         for (final HeadroomRow room : operator.headroom()) {
-            final WorstLoss loss = WorstLoss.of(room, operator.worstLosses(), fleet);
+            final WorstLoss loss =
+                    WorstLoss.of(room, operator.worstLosses(), fleet, MinSpread.isNode(operator.config()));
             final boolean isTouched =
                     gone.stream().anyMatch(chunk -> chunk.pool() == room.pool() && capacity(chunk, room.tier()) > 0);
             if (isTouched && room.newBytes() > 0 && loss != null) {

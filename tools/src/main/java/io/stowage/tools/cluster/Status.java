@@ -14,7 +14,6 @@ import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.ServerDisk;
-import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
@@ -131,11 +130,7 @@ public final class Status extends ListCommand {
         }
         for (int i = 0; i < headroom.size(); i++) {
             final HeadroomRow row = headroom.get(i);
-            HeadroomWords.of(
-                            row,
-                            WorstLoss.of(row, seen.losses(), seen.fleet()),
-                            headroom.size() > 1,
-                            s.lost() + s.disconnected() > 0)
+            HeadroomWords.of(row, seen.worstLoss(row), headroom.size() > 1, s.lost() + s.disconnected() > 0)
                     .forEach(lines::add);
             seen.thinRoom(row)
                     .ifPresent(thin -> lines.add(" ".repeat(HEAD) + "but " + thin.taken() + ": " + thin.why()));

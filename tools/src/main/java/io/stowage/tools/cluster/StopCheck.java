@@ -7,12 +7,12 @@ import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.MoverRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.TroubleRow;
-import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import io.stowage.tools.output.Text;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ final class StopCheck {
                 .filter(chunk -> chunk.health() != Health.LOST)
                 .map(ChunkRow::chunk)
                 .collect(Collectors.toCollection(TreeSet::new));
-        isByNode = state.config().stream().anyMatch(row -> row.key() == ConfigKey.MIN_SPREAD && row.value() != 0);
+        isByNode = MinSpread.isNode(state.config());
         troubles = state.troubles();
         checkCounts(state.emsThatOweReports());
         final boolean isAllCounted = doubts.isEmpty();

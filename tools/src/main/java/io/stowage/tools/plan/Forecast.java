@@ -78,7 +78,7 @@ record Forecast(
 
     /** The engine learns the redundancy from the data, so in an empty pool it cannot tell that there are too few nodes. */
     static long newBytes(final PoolFigures pool, final @Nullable Redundancy redundancy) {
-        return redundancy != null && pool.room().nodes() < redundancy.segments()
+        return redundancy != null && pool.places() < redundancy.segments()
                 ? 0
                 : pool.room().newBytes();
     }

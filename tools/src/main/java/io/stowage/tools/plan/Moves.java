@@ -7,8 +7,8 @@ import io.stowage.client.blocking.TargetRow;
 import io.stowage.client.blocking.WidthsRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.BalanceState;
-import io.stowage.codecs.ConfigKey;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +36,7 @@ record Moves(
         final List<DrainRow> drains = queries.moves().drain(List.of());
         final Map<List<Object>, Long> widths = queries.extentWidths().stream()
                 .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
-        final boolean nodesApart =
-                queries.config().stream().anyMatch(row -> row.key() == ConfigKey.MIN_SPREAD && row.value() != 0);
+        final boolean nodesApart = MinSpread.isNode(queries.config());
         final Map<List<Object>, Moves> all = new HashMap<>();
         for (final BalanceRow pool : queries.moves().balance().pools()) {
             final List<TargetRow> targets = queries.moves().targets(pool.pool(), pool.tier());

@@ -41,7 +41,7 @@ final class OutcomeWords {
             paragraphs.put("today", moves.undersized().sentence(words));
         }
         if (!moves.fits()) {
-            paragraphs.put("missing", missing(moves));
+            paragraphs.put("missing", missing(pool));
         }
         paragraphs.put(moves.isFeasible() ? "moves" : "to move", moves(moves));
         if (moves.isFeasible() && moves.totalBytes() > 0) {
@@ -66,11 +66,12 @@ final class OutcomeWords {
         if (moves.isFeasible() && moves.isLessSpread()) {
             paragraphs.put(
                     "spread",
-                    "too few racks or zones are left to keep copies as far apart as now. Stowage puts more of them into one"
+                    "too few racks or zones are left, or have the free space, to keep copies as far apart as now. Stowage puts more of them into one"
                             + (understood.disks().isEmpty()
                                     ? ""
                                     : "; a rule that demands one copy in each would leave the data degraded"));
         } else if (after != null
+                && after.areNodesApart()
                 && after.room().nodes() == after.worst().widest()
                 && after.fullestPpm() - after.emptiestPpm() > NOTICED_PPM
                 && moves.balance().boundChunks() > 0) {
@@ -154,23 +155,25 @@ final class OutcomeWords {
             return String.join(" or ", ways);
         }
         // With as many nodes as copies, only another disk of the same node can take a lost one.
-        final boolean lacksNode = pool.room().nodes() < pool.worst().widest()
+        final boolean lacksSpare = pool.places() < pool.worst().widest()
                 || pool.room().chunks() == pool.worst().widest();
-        return lacksNode ? "nothing: no spare " + words.node() : "nothing: too little room";
+        return lacksSpare ? "nothing: no spare " + pool.place(words) : "nothing: too little room";
     }
 
-    String missing(final Moves moves) {
+    String missing(final PoolOutcome pool) {
+        final Moves moves = pool.moves();
+        final String place = pool.before().place(words);
         final String room = "about " + Text.bytes(moves.missingBytes());
         final DrainRow drain = Objects.requireNonNull(moves.drain());
         if (moves.missingNodes() == 0) {
             return room + " more room in all, on new " + words.node() + "s or the smallest ones";
         }
-        return Text.count(moves.missingNodes(), "more " + words.node())
+        return Text.count(moves.missingNodes(), "more " + place)
                 + (moves.missingBytes() == 0
                         ? ""
                         : " with " + room + " of room" + (moves.missingNodes() == 1 ? "" : " in all"))
                 + ": the data needs "
-                + words.nodes(Math.max(1, drain.widest())) + " to keep its copies apart, and would have "
+                + Text.count(Math.max(1, drain.widest()), place) + " to keep its copies apart, and would have "
                 + Text.count(drain.places()) + " in service";
     }
 

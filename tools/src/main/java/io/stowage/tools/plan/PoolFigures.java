@@ -5,7 +5,9 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import io.stowage.tools.inventory.Redundancy;
+import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Json;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param emptiestPpm the same of its emptiest.
  * @param worst      the loss that would be hardest to rebuild.
  * @param worstName  of a chunk in that loss; empty: nothing is stored.
+ * @param areNodesApart whether each copy needs a node of its own; else a disk is enough.
  */
 record PoolFigures(
         HeadroomRow room,
@@ -32,7 +35,8 @@ record PoolFigures(
         String fullestName,
         long emptiestPpm,
         LossRow worst,
-        String worstName) {
+        String worstName,
+        boolean areNodesApart) {
     private static final double MILLION = 1e6;
 
     /** Of each tier of each pool that has capacity, as the sandbox stands now. */
@@ -44,6 +48,7 @@ record PoolFigures(
                 .collect(Collectors.groupingBy(row -> List.of(fleet.poolOf(row.chunk()), row.tier())));
         final List<HeadroomRow> rooms = queries.headroom();
         final List<LossRow> losses = queries.worstLosses();
+        final boolean areNodesApart = MinSpread.isNode(queries.config());
         final List<PoolFigures> pools = new ArrayList<>();
         for (int i = 0; i < rooms.size(); i++) {
             final HeadroomRow room = rooms.get(i);
@@ -58,9 +63,20 @@ record PoolFigures(
                     name(sandbox, fleet, row.chunk()),
                     rows.stream().mapToLong(PoolFigures::ppm).min().orElseThrow(),
                     worst,
-                    name(sandbox, fleet, worst.chunk())));
+                    name(sandbox, fleet, worst.chunk()),
+                    areNodesApart));
         }
         return pools;
+    }
+
+    /** What copies may not share, and how many of these are in service: nodes, or disks. */
+    int places() {
+        return areNodesApart ? room.nodes() : room.chunks();
+    }
+
+    /** As in {@code node} or {@code disk}. */
+    String place(final Vocabulary words) {
+        return areNodesApart ? words.node() : words.disk();
     }
 
     /** Its figures in a list of another sandbox; null where it has no capacity there. */

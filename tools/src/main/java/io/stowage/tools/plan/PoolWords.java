@@ -48,13 +48,14 @@ final class PoolWords {
 
     static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy, final Vocabulary words) {
         final HeadroomRow room = pool.room();
-        if (redundancy != null && room.nodes() < redundancy.segments()) {
-            return "none: with " + redundancy + " it takes " + words.nodes(redundancy.segments()) + inService(room);
+        if (redundancy != null && pool.places() < redundancy.segments()) {
+            return "none: with " + redundancy + " it takes " + Text.count(redundancy.segments(), pool.place(words))
+                    + inService(pool);
         }
         if (room.newBytes() == 0) {
             return room.keptBytes() > 0
                     ? "none: the rest is kept free for a rebuild"
-                    : "none: too few " + words.node() + "s have room";
+                    : "none: too few " + pool.place(words) + "s have room";
         }
         return "may take " + Text.bytes(room.newBytes()) + " of the " + words.disk() + 's'
                 + (redundancy == null
@@ -83,9 +84,9 @@ final class PoolWords {
                             ? "; on how many " + words.node() + "s the data must stay spread is not known"
                             : "");
         }
-        if (room.nodes() < worst.widest() || (room.nodes() == worst.widest() && worst.rebuiltBytes() == 0)) {
-            return "what is lost can be rebuilt only on a further " + words.node() + ": it takes "
-                    + words.nodes(worst.widest()) + " to keep the copies apart" + inService(room);
+        if (pool.places() < worst.widest() || (pool.places() == worst.widest() && worst.rebuiltBytes() == 0)) {
+            return "what is lost can be rebuilt only on a further " + pool.place(words) + ": it takes "
+                    + Text.count(worst.widest(), pool.place(words)) + " to keep the copies apart" + inService(pool);
         }
         if (worst.missingBytes() == 0) {
             return "the " + words.disk()
@@ -100,8 +101,8 @@ final class PoolWords {
                 + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
     }
 
-    private static String inService(final HeadroomRow room) {
-        return ", and " + Text.count(room.nodes()) + (room.nodes() == 1 ? " is" : " are") + " in service";
+    private static String inService(final PoolFigures pool) {
+        return ", and " + Text.count(pool.places()) + (pool.places() == 1 ? " is" : " are") + " in service";
     }
 
     /** Each of them could be lost and rebuilt. */

@@ -76,8 +76,8 @@ record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         }
         forecast.pools().stream()
                 .filter(pool -> !pool.moves().fits())
-                .forEach(pool -> sentences.add(
-                        "It does not fit" + in(pool) + ". It takes " + words.missing(pool.moves()) + '.'));
+                .forEach(pool ->
+                        sentences.add("It does not fit" + in(pool) + ". It takes " + words.missing(pool) + '.'));
         if (forecast.isFeasible()) {
             sentences.add(
                     forecast.movedBytes() == 0

@@ -15,6 +15,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.explain.MissingWords;
 import io.stowage.tools.output.Text;
@@ -64,7 +65,7 @@ record RefusalText(
                     spaceClass.tier(),
                     item.funnel(),
                     resiliency.segments(),
-                    value(config, ConfigKey.MIN_SPREAD) != 0,
+                    MinSpread.isNode(config),
                     hasExcluded);
             final boolean isBehindOthers =
                     asked > 1 && item.funnel().space() < item.funnel().tier();
@@ -132,7 +133,7 @@ record RefusalText(
         final Fleet fleet = Fleet.of(operator);
         return operator.headroom().stream()
                 .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                .map(row -> kept(row) + loss(WorstLoss.of(row, losses, fleet)))
+                .map(row -> kept(row) + loss(WorstLoss.of(row, losses, fleet, MinSpread.isNode(operator.config()))))
                 .collect(Collectors.joining());
     }
 

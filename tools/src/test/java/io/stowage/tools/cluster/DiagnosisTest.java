@@ -77,6 +77,7 @@ class DiagnosisTest {
                     obstacles,
                     holdings,
                     new ExtentSize(256 << 20, 50_000),
+                    true,
                     List.of(),
                     List.of(),
                     Moves.NONE,

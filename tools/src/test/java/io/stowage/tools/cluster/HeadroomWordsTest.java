@@ -93,7 +93,7 @@ class HeadroomWordsTest {
     }
 
     private List<String> words(final LossRow loss, final boolean isMore) {
-        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes)), false, isMore).stream()
+        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes), true), false, isMore).stream()
                 .map(line -> line.substring(10))
                 .toList();
     }
@@ -144,7 +144,7 @@ class HeadroomWordsTest {
 
         assertThat(words(loss(500, 0, 1_500), false))
                 .containsExactly(
-                        "if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, each on a node of its own",
+                        "if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, and each needs a node of its own",
                         "new data may still take 1.3 TiB");
         // Of four nodes one is lost: what it held is rebuilt on the three others.
         assertThat(words(loss(500, 0, 500), true).getFirst())

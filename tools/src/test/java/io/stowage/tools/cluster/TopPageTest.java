@@ -45,6 +45,7 @@ class TopPageTest {
                     List.of(),
                     Holdings.NONE,
                     new ExtentSize(256 << 20, 50_000),
+                    true,
                     List.of(),
                     List.of(),
                     Moves.NONE,

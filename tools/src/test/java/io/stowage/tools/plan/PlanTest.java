@@ -179,6 +179,27 @@ class PlanTest {
     }
 
     @Test
+    void shouldCountDisksWhereCopiesMayShareANode() {
+        try (Sandbox sandbox = Sandbox.empty(1, 3, 1)) {
+            final FleetBuilder fleet = new FleetBuilder(sandbox);
+            fleet.setting(ConfigKey.MIN_SPREAD, 0);
+            final IpAddresses.Words ip = IpAddresses.parse("10.0.0.1");
+            fleet.node(ip, "n1", "z", "r", "");
+            for (int id = 1; id <= 3; id++) {
+                final FleetBuilder.Chunk chunk = fleet.chunk(id, ip, 10_200 + id, "default");
+                fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, 4 * TIB), false);
+                fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, 1 << 3);
+            }
+            fleet.report();
+
+            final List<String> lines =
+                    PoolWords.of(PoolFigures.of(sandbox).getFirst(), Understood.of("it", sandbox, null), 200);
+
+            assertThat(lines.getLast()).contains("only on a further disk: it takes 3 disks to keep the copies apart");
+        }
+    }
+
+    @Test
     void shouldPlanByTheNewestRulesOnTheDataOfARelease() throws IOException {
         try (ZipInputStream zip =
                 new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/released/0.1/demo/data.zip")))) {
