@@ -114,6 +114,7 @@ public:
         MOVE_LOWERS_SPREAD = static_cast<std::uint16_t>(82),
         SIBLINGS_IN_THE_WAY = static_cast<std::uint16_t>(83),
         NOTHING_TO_BALANCE = static_cast<std::uint16_t>(84),
+        SPREAD_AWAITED = static_cast<std::uint16_t>(85),
         SPREAD_NOT_IMPROVED = static_cast<std::uint16_t>(87),
         SPREAD_REPAIR_SUSPENDED = static_cast<std::uint16_t>(88),
         STOP_LOCK_HELD = static_cast<std::uint16_t>(89),
@@ -210,6 +211,7 @@ public:
             case static_cast<std::uint16_t>(82): return MOVE_LOWERS_SPREAD;
             case static_cast<std::uint16_t>(83): return SIBLINGS_IN_THE_WAY;
             case static_cast<std::uint16_t>(84): return NOTHING_TO_BALANCE;
+            case static_cast<std::uint16_t>(85): return SPREAD_AWAITED;
             case static_cast<std::uint16_t>(87): return SPREAD_NOT_IMPROVED;
             case static_cast<std::uint16_t>(88): return SPREAD_REPAIR_SUSPENDED;
             case static_cast<std::uint16_t>(89): return STOP_LOCK_HELD;
@@ -308,6 +310,7 @@ public:
             case MOVE_LOWERS_SPREAD: return "MOVE_LOWERS_SPREAD";
             case SIBLINGS_IN_THE_WAY: return "SIBLINGS_IN_THE_WAY";
             case NOTHING_TO_BALANCE: return "NOTHING_TO_BALANCE";
+            case SPREAD_AWAITED: return "SPREAD_AWAITED";
             case SPREAD_NOT_IMPROVED: return "SPREAD_NOT_IMPROVED";
             case SPREAD_REPAIR_SUSPENDED: return "SPREAD_REPAIR_SUSPENDED";
             case STOP_LOCK_HELD: return "STOP_LOCK_HELD";

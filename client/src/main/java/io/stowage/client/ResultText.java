@@ -106,6 +106,8 @@ public final class ResultText {
                 "every chunk that could take the segment is much fuller than its own; to empty a chunk, remove it";
             case MOVE_LOWERS_SPREAD ->
                 "wherever the segment fits, its extent would be less spread than now; move another segment";
+            case SPREAD_AWAITED ->
+                "the chunks that would keep the extent spread are in maintenance, silent or starting; wait, and ask again";
             case SIBLINGS_IN_THE_WAY ->
                 "the chunks that should gain are too near to other segments of the extent; move another segment";
             case NOTHING_TO_BALANCE -> "the chunk has given enough, or balance is paused; wait for the next plan";

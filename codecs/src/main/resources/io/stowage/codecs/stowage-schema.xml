@@ -318,6 +318,7 @@
       <validValue name="MOVE_LOWERS_SPREAD" sinceVersion="3" description="The segment stays: wherever it fits, it would share a zone, rack, brick or node with more segments of its extent than now">82</validValue>
       <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The chunks that should gain are too near to other segments of this extent; try another segment of the chunk">83</validValue>
       <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="The chunk has given enough for this plan, no chunk should gain, or balance is paused; drop what is left of its quota">84</validValue>
+      <validValue name="SPREAD_AWAITED" sinceVersion="4" description="Waiting helps: the segment stays, because the chunks that would keep its extent spread are in maintenance, silent or starting">85</validValue>
       <validValue name="SPREAD_NOT_IMPROVED" sinceVersion="4" description="The segment stays: no chunk that would spread its extent better can take it and stay below HIGH_WATER_PPM">87</validValue>
       <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
       <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
@@ -1604,7 +1605,8 @@
       <field name="widest" id="26" type="uint8" description="Segments of the widest extent; 0: none is known"/>
       <field name="tier" id="28" type="Tier" description="Tier"/>
       <field name="feasible" id="29" type="BooleanType" description="Nothing is missing, and there are as many places as the widest extent has segments"/>
-      <field name="lessSpread" id="30" type="BooleanType" description="Extents will stand in fewer zones or racks than now"/>
+      <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
+      <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, or too few of them remain"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

@@ -30,7 +30,7 @@ import io.stowage.codecs.Tier;
  * @param widest          segments of the widest extent; 0: none is known.
  * @param tier            tier.
  * @param feasible        nothing is missing, and there are as many places as the widest extent has segments.
- * @param lessSpread      extents will stand in fewer zones or racks than now.
+ * @param lessSpread      extents will stand in fewer zones or racks than now: too few remain, or they lack the free space.
  */
 public record DrainRow(
         long leftBytes,

@@ -13,6 +13,8 @@ import io.stowage.codecs.TargetsReplyDecoder;
 import io.stowage.codecs.Tier;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Questions about balance and drains, as {@link BlockingQueries#moves} offers them. They need level 3 of the rules, and throw below it. */
 public final class MoveQueries {
@@ -61,7 +63,22 @@ public final class MoveQueries {
      * @return one for each pool and tier of the set.
      */
     public List<DrainRow> drain(final Collection<Integer> chunks) {
-        return listing(DrainRow::of, after -> {
+        return drain(chunks, DrainRow::of);
+    }
+
+    /**
+     * How much free space a drain lacks where {@link DrainRow#lessSpread} is set.
+     *
+     * @param chunks as for {@link #drain}.
+     * @return one for each pool and tier of the set.
+     */
+    public List<DrainShortfallRow> drainShortfall(final Collection<Integer> chunks) {
+        return drain(chunks, DrainShortfallRow::of);
+    }
+
+    private <T> List<T> drain(
+            final Collection<Integer> chunks, final Function<DrainReplyDecoder.RowsDecoder, @Nullable T> reader) {
+        return listing(reader, after -> {
             final DrainQueryEncoder query =
                     queries.begin(new DrainQueryEncoder()).after(after);
             final DrainQueryEncoder.ChunksEncoder set = query.chunksCount(chunks.size());

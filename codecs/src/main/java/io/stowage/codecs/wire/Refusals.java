@@ -8,6 +8,6 @@ public final class Refusals {
 
     /** Whether the space comes by itself: true if the same request should be sent again in a while. */
     public static boolean passes(final Reason reason) {
-        return reason == Reason.CHUNKS_SILENT || reason == Reason.SPACE_UNSETTLED;
+        return reason == Reason.CHUNKS_SILENT || reason == Reason.SPACE_UNSETTLED || reason == Reason.SPREAD_AWAITED;
     }
 }

@@ -100,11 +100,11 @@ public final class BalanceTargets {
         weighThin();
         collect(pool, leaves);
         final long capacity = sum(sharingCapacity, start, end);
+        highestLevel = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
         if (capacity > 0) {
             final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
-            final double highWater = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
             // Above the high-water mark placement gives up spread, and so must a drain.
-            highestLevel = Math.max(mean, highWater);
+            highestLevel = Math.max(mean, highestLevel);
             bound(widths.widest(pool, tier));
             assign(
                     TopologyOrder.ZONE,
@@ -289,6 +289,11 @@ public final class BalanceTargets {
 
     public long target(final int position) {
         return targets[position];
+    }
+
+    /** Up to this load a chunk is filled for the sake of spread, bytes. */
+    public long highestLoad(final int position) {
+        return Math.round(highestLevel * capacity(position));
     }
 
     public BalanceRole role(final int position) {

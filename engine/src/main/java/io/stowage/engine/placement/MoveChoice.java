@@ -39,6 +39,7 @@ public final class MoveChoice {
     private final Region region;
     private final AllowedRegion allowed;
     private final Spread spread;
+    private final EvacuationSpread evacuation;
     private PlacementRequest request = new PlacementRequest();
     private MovePurpose purpose = MovePurpose.OWN;
     private int source;
@@ -65,6 +66,7 @@ public final class MoveChoice {
         region = new Region(tables.cluster, index);
         allowed = new AllowedRegion(tables, order, whole);
         spread = new Spread(tables, order, region);
+        evacuation = new EvacuationSpread(tables, index, placement, spread, hasSlot);
     }
 
     /**
@@ -220,7 +222,11 @@ public final class MoveChoice {
         if (chunk == RowTable.NONE) {
             return RowTable.NONE;
         }
-        if (purpose == MovePurpose.EVACUATION || (isZoneShort() && !isInZone(source) && isInZone(chunk))) {
+        if (purpose == MovePurpose.EVACUATION) {
+            final int reviewed = evacuation.review(request, source, chunk, isZoneShort());
+            return reviewed == RowTable.NONE ? refuse(Reason.SPREAD_AWAITED) : withSlot(reviewed);
+        }
+        if (isZoneShort() && !isInZone(source) && isInZone(chunk)) {
             return withSlot(chunk);
         }
         if (!keepsSpread(chunk)) {

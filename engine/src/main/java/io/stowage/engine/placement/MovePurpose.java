@@ -6,6 +6,6 @@ public enum MovePurpose {
     BALANCE,
     /** The extent manager has reasons of its own: to the chunk that it names, to a better spread, or to one that is hardly fuller. */
     OWN,
-    /** Its chunk takes no segments any more: to a chunk that should gain, else wherever a rebuild would go. */
+    /** Its chunk takes no segments any more: to a chunk that should gain, else wherever a rebuild would go, as far as {@link EvacuationSpread} agrees. */
     EVACUATION
 }

@@ -184,8 +184,13 @@ final class Spread {
     /** Takes out the domains in which a segment would meet more of the others than it does on a chunk. */
     void keep(final Region allowed, final int chunk) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
-            excludeBeyond(allowed, at, met(chunk, at));
+            keep(allowed, chunk, at);
         }
+    }
+
+    /** The same at one level. */
+    void keep(final Region allowed, final int chunk, final int at) {
+        excludeBeyond(allowed, at, met(chunk, at));
     }
 
     /** Excludes the domains of a level in which a segment would not meet fewer of the others than it does on a chunk. */
@@ -205,11 +210,16 @@ final class Spread {
     /** Whether a segment meets more of the others on one chunk than on another, at any level. */
     boolean meetsMore(final int chunk, final int other) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
-            if (met(chunk, at) > met(other, at)) {
+            if (meetsMore(chunk, other, at)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** The same at one level. */
+    boolean meetsMore(final int chunk, final int other, final int at) {
+        return met(chunk, at) > met(other, at);
     }
 
     private int met(final int chunk, final int at) {

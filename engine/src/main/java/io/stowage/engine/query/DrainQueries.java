@@ -25,6 +25,8 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
@@ -53,6 +55,7 @@ final class DrainQueries {
     private final BalanceTargets targets;
     private final Imbalance imbalance;
     private final TimeLeft time;
+    private final SpreadShortfall shortfall;
     private final boolean[] isInSet;
     private final boolean[] isTouched;
     private final IntPredicate leaves;
@@ -84,6 +87,7 @@ final class DrainQueries {
         this.targets = targets;
         imbalance = new Imbalance(tables, index);
         time = new TimeLeft(cluster);
+        shortfall = new SpreadShortfall(tables, order, targets);
         isInSet = new boolean[chunks.capacity()];
         isTouched = new boolean[pools.capacity() * SpaceClass.TIERS];
         leaves = chunk -> isInSet[chunk] || chunks.isRemoving(chunk);
@@ -226,6 +230,8 @@ final class DrainQueries {
         for (int position = targets.start(); position < targets.end(); position++) {
             leavingBytes += targets.takesPart(position) ? 0 : targets.load(position) - targets.target(position);
         }
+        final boolean losesDomains = loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK);
+        final long spreadMissingBytes = losesDomains ? 0 : spreadMissingBytes();
         row.missingBytes(headroom.missingBytes())
                 .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
                 .pool(pools.id(pool))
@@ -239,8 +245,19 @@ final class DrainQueries {
                 .fullestAfterPpm(imbalance.fullestAfterPpm())
                 .widest((short) headroom.widest())
                 .tier(Tier.get((short) tier))
-                .lessSpread(
-                        loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK) ? BooleanType.TRUE : BooleanType.FALSE);
+                .lessSpread(losesDomains || spreadMissingBytes > 0 ? BooleanType.TRUE : BooleanType.FALSE)
+                .spreadMissingBytes(spreadMissingBytes);
+    }
+
+    /** Less than half an extent is rounding. */
+    private long spreadMissingBytes() {
+        if (cluster.level() < RulesLevel.V0_4) {
+            return 0;
+        }
+        final long bytes = Math.max(
+                shortfall.missingBytes(TopologyOrder.ZONE, headroom.widest()),
+                shortfall.missingBytes(TopologyOrder.RACK, headroom.widest()));
+        return bytes < config.value(Setting.EXTENT_BYTES) / 2 ? 0 : bytes;
     }
 
     /** What holds nothing can always go. */

@@ -39,6 +39,8 @@ public final class RulesLevel {
     /**
      * Version 0.4. Extent managers report what their extents survive, and answer stop checks. Moves may have the goal of a better spread. Balance waits for
      * rebuilds and for such moves.
+     * A drain waits for an unavailable chunk that would keep the spread, and its preview counts the free space of each rack and zone. Zone and
+     * spread decide among critical hosts. A reported extent width counts although it was never granted.
      */
     public static final int V0_4 = 4;
 

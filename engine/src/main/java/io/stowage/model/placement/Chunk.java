@@ -54,6 +54,21 @@ public record Chunk(
         return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
     }
 
+    /** Whether it takes no segments now, and is expected back: in maintenance, silent or starting. */
+    public boolean isAway() {
+        return !isReady()
+                && adminState == AdminState.IN_USE
+                && isolation != Isolation.SUBHEALTH
+                && health != Health.LOST
+                && health != Health.WARNING;
+    }
+
+    /** As it is once it is back. */
+    Chunk back() {
+        return new Chunk(
+                id, pool, place, adminState, Health.HEALTHY, Isolation.NONE, running, capacity, performance, score);
+    }
+
     public Space space(final Tier tier) {
         return tier == Tier.PERFORMANCE ? performance : capacity;
     }

@@ -112,7 +112,7 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /** Whether a chunk, with some more bytes, is filled to at most the share that a setting names. */
-    private boolean staysBelow(final ConfigKey threshold, final Chunk chunk, final long bytes) {
+    boolean staysBelow(final ConfigKey threshold, final Chunk chunk, final long bytes) {
         final Space space = request.space(chunk);
         return space.allocated() + bytes <= cluster.settings().share(space.capacity(), threshold);
     }

@@ -27,6 +27,9 @@ public record Blocker(int em, Cause cause, String detail) {
         NO_SPACE(
                 "finds no room or no source for some segments",
                 "add a disk or a node, or end a maintenance ('stowage explain' says which)"),
+        SPREAD_AWAITED(
+                "waits to keep the spread: the chunks that should get its segments are in maintenance, silent or starting",
+                "bring them back, or end their maintenance ('stowage health' names them); drain them too if they stay away"),
         NO_SLOT("waits for slots", "wait, for rebuilds go first; a higher MOVE_SLOTS_PER_CHUNK moves faster");
 
         private final String meaning;

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.MoverRow;
 import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Blocker.Cause;
@@ -78,8 +79,10 @@ public final class Blockers {
             blocker = new Blocker(em, Cause.COPIES_FAILING, "has copies that keep failing");
         } else if (refusal == ResultCode.NO_SOURCE) {
             blocker = new Blocker(em, Cause.NO_SOURCE, "finds no source");
+        } else if (refusal == ResultCode.NO_DOMAIN && awaitsSpread(em)) {
+            blocker = new Blocker(em, Cause.SPREAD_AWAITED, "waits to keep the spread");
         } else if (refusal == ResultCode.NO_DOMAIN) {
-            blocker = new Blocker(em, Cause.NO_SPACE, "finds no node apart from the other segments");
+            blocker = new Blocker(em, Cause.NO_SPACE, "finds no chunk far enough from the other segments");
         } else if (refusal == ResultCode.NO_SPACE || (work != null && work.waitingForSpace() > 0)) {
             blocker = new Blocker(em, Cause.NO_SPACE, "finds no room");
         } else if (refusal == ResultCode.NO_SLOT || (work != null && work.waitingForSlot() > 0)) {
@@ -88,6 +91,11 @@ public final class Blockers {
             blocker = null;
         }
         return Optional.ofNullable(blocker);
+    }
+
+    private boolean awaitsSpread(final int em) {
+        final MoverRow mover = movers.get(em);
+        return mover != null && mover.refusedReason() == Reason.SPREAD_AWAITED;
     }
 
     private ResultCode refusal(final int em) {

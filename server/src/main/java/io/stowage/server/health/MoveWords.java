@@ -71,11 +71,12 @@ public final class MoveWords {
         return switch (chunk.refusedReason()) {
             case SIBLINGS_IN_THE_WAY -> "the chunks that should gain are too near to the extent's other segments";
             case MOVE_LOWERS_SPREAD -> "the extent would be less spread";
+            case SPREAD_AWAITED -> "the chunks that would keep the spread are in maintenance, silent or starting";
             case MOVE_UPHILL -> "only fuller chunks could take the segment";
             default ->
                 switch (chunk.refusedResult()) {
                     case NO_SPACE -> "no chunk has the room";
-                    case NO_DOMAIN -> "no node is apart from the extent's other segments";
+                    case NO_DOMAIN -> "no chunk is far enough from the extent's other segments";
                     case NO_SOURCE -> "no segment can be read";
                     default ->
                         chunk.refusedResult()

@@ -187,6 +187,8 @@ final class GrantCheck {
                     refusals++;
                     if (reason == Reason.MOVE_UPHILL || reason == Reason.MOVE_LOWERS_SPREAD) {
                         moves.refused(cluster(chunks), asked, replaced);
+                    } else if (reason == Reason.SPREAD_AWAITED) {
+                        moves.waits(cluster(chunks), asked, replaced);
                     } else {
                         onRefused(wanted, asked, chunks);
                     }

@@ -46,6 +46,24 @@ class KeeperBalanceTest {
         addRack("d");
     }
 
+    @Test
+    void shouldResumeADrainInItsRackOnceANeighbourIsBack() {
+        List.of("a", "b", "c").forEach(this::addRack);
+        store.fill(60, ExtentKind.replicas(Store.THICK, Store.MIB, 3));
+        store.server.require(store.server.maintenance(store.operator, 2, true));
+        store.server.require(store.server.maintenance(store.operator, 3, true));
+        store.server.require(store.server.removeChunk(store.operator, 1));
+        store.pass(20_000);
+        assertThat(store.askedRepositions).isPositive();
+        assertThat(store.disks.copies).isEmpty();
+
+        store.server.require(store.server.maintenance(store.operator, 2, false));
+        store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
+
+        assertThat(store.table.extentsOn(2).size() + store.table.extentsOn(3).size())
+                .isEqualTo(60);
+    }
+
     private BalanceRow balance() {
         return store.queries().moves().balance().pools().getFirst();
     }

@@ -2,8 +2,9 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainRow;
-import io.stowage.codecs.ConfigKey;
+import io.stowage.client.blocking.DrainShortfallRow;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.MoveWords;
 import io.stowage.server.health.Moves;
 import io.stowage.tools.output.Json;
@@ -23,6 +24,7 @@ final class DrainContract {
     private final Fleet fleet;
     private final Collection<Integer> chunks;
     private final List<DrainRow> rows;
+    private final List<DrainShortfallRow> shortfalls;
     private final Optional<String> lack;
     private final boolean isByNode;
 
@@ -32,8 +34,11 @@ final class DrainContract {
         this.chunks = List.copyOf(chunks);
         final boolean isSteered = Moves.areSteered(state);
         // To the server an empty set is that of all chunks which leave.
-        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(areAll ? List.of() : chunks) : List.of();
-        isByNode = state.config().stream().anyMatch(row -> row.key() == ConfigKey.MIN_SPREAD && row.value() != 0);
+        final Collection<Integer> named = areAll ? List.of() : chunks;
+        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(named) : List.of();
+        shortfalls =
+                rows.stream().anyMatch(DrainRow::lessSpread) ? state.moves().drainShortfall(named) : List.of();
+        isByNode = MinSpread.isNode(state.config());
         lack = isSteered
                 ? rows.stream().filter(row -> !row.feasible()).findFirst().map(this::lack)
                 : new RoomToLeave(state, fleet, Set.copyOf(chunks)).lack();
@@ -165,6 +170,7 @@ final class DrainContract {
                         "soonestMs", row.soonestMs(),
                         "latestMs", row.latestMs(),
                         "lessSpread", row.lessSpread(),
+                        "spreadMissingBytes", spreadMissingBytes(row),
                         "fullestAfterPpm", row.fullestAfterPpm(),
                         "roomAfterBytes", row.roomAfterBytes(),
                         "losableAfter",
@@ -202,9 +208,20 @@ final class DrainContract {
         return "pool " + fleet.poolName(row.pool()) + " (" + row.tier() + " tier)";
     }
 
-    private static String lessSpread(final DrainRow row) {
-        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: over "
-                + Text.count(row.racks(), "rack") + " in " + Text.count(row.zones(), "zone");
+    private String lessSpread(final DrainRow row) {
+        final long missingBytes = spreadMissingBytes(row);
+        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: "
+                + (missingBytes > 0
+                        ? "the racks or zones of these chunks lack about " + Text.bytes(missingBytes)
+                                + " of free space; add disks there to keep the spread"
+                        : "over " + Text.count(row.racks(), "rack") + " in " + Text.count(row.zones(), "zone"));
+    }
+
+    private long spreadMissingBytes(final DrainRow row) {
+        return shortfalls.stream()
+                .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
+                .mapToLong(DrainShortfallRow::missingBytes)
+                .sum();
     }
 
     private static String losable(final DrainRow row) {

@@ -30,6 +30,7 @@ final class RefusalWords {
         return switch (item.reason()) {
             case REBUILD_HEADROOM -> headroom(item);
             case CHUNKS_SILENT, SPACE_UNSETTLED -> passing(explanation, item);
+            case SPREAD_AWAITED -> List.of(ResultText.of(item.result(), item.reason(), 0, 0));
             case SOURCES_SILENT, SOURCES_LOST -> tooFewSources(item);
             case UNKNOWN_POOL ->
                 List.of("there is no pool " + asked.pool() + "; the pools are " + Words.list(explanation.pools()));

@@ -9,6 +9,7 @@ import io.stowage.tools.cluster.StopCheck.Answer;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Page;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ class MovesTest {
 
     private final Site site = new Site(5, 1000 * GIB);
     private int version;
+    private String widths = "[3]";
     private String heartbeat = "'takesMoves':true";
 
     @BeforeEach
@@ -140,6 +142,49 @@ class MovesTest {
     }
 
     @Test
+    void shouldSayThatADrainWaitsForItsRackNeighbour() {
+        threeRacks();
+        holds(100, 100, 100, 100, 200);
+        site.run("{'command':'removeChunk','chunk':1}");
+        site.run("{'command':'maintenance','node':2,'on':true}");
+        site.ask(MOVE.formatted(version + 1, "[1,3,5]", 1, false));
+
+        assertThat(flat(site.health()))
+                .contains("REMOVAL_STUCK", "extent manager 21 waits to keep the spread", "end their maintenance");
+        assertThat(status()).contains("waits to keep the spread", "in maintenance, silent or starting");
+    }
+
+    @Test
+    void shouldWarnOfADrainWhoseRackLacksTheFreeSpace() {
+        threeRacks();
+        holds(460, 460, 460, 460, 920);
+        final String warning =
+                "extents of 3 segments will be less spread: the racks or zones of these chunks lack about 20 GiB of free space";
+
+        assertThat(DrainContract.of(site.queries, Fleet.of(site.queries), List.of(1))
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains(warning);
+        site.run("{'command':'removeChunk','chunk':1}");
+        assertThat(status()).contains("spread " + warning);
+    }
+
+    private void threeRacks() {
+        site.run("{'command':'moveNode','node':2,'zone':'z','rack':'r1'}");
+        site.run("{'command':'moveNode','node':4,'zone':'z','rack':'r3'}");
+    }
+
+    @Test
+    void shouldNotKnowAStopWhereAnExtentWasCutDownToOneSegment() {
+        holds(100, 100, 100, 100, 0);
+        widths = "[1,3]";
+        holds(100, 100, 99, 99, 0);
+
+        assertNotKnown(stop(1), "a single segment");
+    }
+
+    @Test
     void shouldSayYesToAStopOnlyWhereItIsKnown() {
         holds(100, 100, 100, 100, 0);
         assertThat(stop(1).answer()).isEqualTo(Answer.YES);
@@ -200,7 +245,8 @@ class MovesTest {
                 .mapToObj(i -> "{'chunk':%d,'tier':'CAPACITY','provision':'THICK','segments':%d,'bytes':%d}"
                         .formatted(i + 1, segments[i], segments[i] * GIB))
                 .collect(Collectors.joining(","));
-        site.run("{'command':'reportSpace','em':21,'version':%d,'widths':[3],'rows':[%s]}".formatted(++version, rows));
+        site.run("{'command':'reportSpace','em':21,'version':%d,'widths':%s,'rows':[%s]}"
+                .formatted(++version, widths, rows));
         site.run("{'command':'emHeartbeat','em':21," + heartbeat + '}');
     }
 

@@ -1,0 +1,21 @@
+package io.stowage.client.blocking;
+
+import io.stowage.codecs.DrainReplyDecoder;
+import io.stowage.codecs.Tier;
+
+/**
+ * The free space that a drain lacks to keep the spread in one tier of a pool.
+ *
+ * @param missingBytes in the zones or racks of the drained chunks, estimated; 0: none, too few of these remain, or the feature level is below 4.
+ * @param pool         id.
+ * @param tier         of the pool.
+ */
+public record DrainShortfallRow(long missingBytes, int pool, Tier tier) {
+    static DrainShortfallRow of(final DrainReplyDecoder.RowsDecoder row) {
+        final long bytes = row.spreadMissingBytes();
+        return new DrainShortfallRow(
+                bytes == DrainReplyDecoder.RowsDecoder.spreadMissingBytesNullValue() ? 0 : bytes,
+                (int) row.pool(),
+                row.tier());
+    }
+}

@@ -1,0 +1,178 @@
+package io.stowage.engine.placement;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.function.IntPredicate;
+
+/**
+ * Keeps an evacuation from giving up spread without need, from level 4 on. Where the placement's choice lowers the spread, a chunk that lowers it at
+ * fewer levels gets the segment. If that chunk is only temporarily unavailable, the move waits: the source still has the segment, so nothing is at risk.
+ *
+ * <p>Only the domains that would keep the spread are scanned, and only for a move that is about to lower it.
+ */
+final class EvacuationSpread {
+    /** One more level above those of {@link TopologyOrder}: the preferred zone's share of the segments. */
+    private static final int ZONE_SHARE = TopologyOrder.ZONE + 1;
+
+    private final ClusterTable cluster;
+    private final ChunkTable chunks;
+    private final NodeTable nodes;
+    private final ChunkSpaceTable space;
+    private final DiskTable disks;
+    private final SpaceLimits limits;
+    private final TopologyOrder order;
+    private final Placement placement;
+    private final Spread spread;
+    private final IntPredicate hasSlot;
+    private final Region region;
+    private final AllowedRegion allowed;
+    private PlacementRequest request = new PlacementRequest();
+    private int tier;
+    private boolean isAnyAway;
+
+    /** The spread is that of the move at hand, with its siblings. */
+    EvacuationSpread(
+            final Tables tables,
+            final CandidateIndex index,
+            final Placement placement,
+            final Spread spread,
+            final IntPredicate hasSlot) {
+        cluster = tables.cluster;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+        space = tables.chunkSpace;
+        disks = tables.disks;
+        limits = tables.limits;
+        order = index.order();
+        this.placement = placement;
+        this.spread = spread;
+        this.hasSlot = hasSlot;
+        region = new Region(tables.cluster, index);
+        allowed = new AllowedRegion(tables, order, region);
+    }
+
+    /**
+     * Reviews the chunk that the placement has chosen.
+     *
+     * @param isZoneShort whether the preferred zone lacks its share without this segment.
+     * @return that chunk, a better one, or {@link RowTable#NONE} if the move has to wait.
+     */
+    int review(final PlacementRequest asked, final int source, final int chosen, final boolean isZoneShort) {
+        if (cluster.level() < RulesLevel.V0_4) {
+            return chosen;
+        }
+        request = asked;
+        tier = SpaceClass.tier(asked.spaceClass());
+        int best = chosen;
+        for (int level = ZONE_SHARE; level >= TopologyOrder.NODE; level--) {
+            final boolean staysInZone = isZoneShort && isInZone(level == ZONE_SHARE ? source : best);
+            if (level == ZONE_SHARE ? staysInZone && !isInZone(best) : loses(best, source, level, staysInZone)) {
+                allow(source, best, level, staysInZone);
+                final int better = scan(limits.staysBelowHighWater(best, tier, asked.segmentBytes()));
+                if (better == RowTable.NONE && isAnyAway && isSound(source)) {
+                    return RowTable.NONE;
+                }
+                best = better == RowTable.NONE ? best : better;
+            }
+        }
+        if (best != chosen) {
+            placement.beginExtent();
+            placement.place(best, TopologyOrder.NODE);
+        }
+        return best;
+    }
+
+    /** In the preferred zone a segment is meant to meet its siblings. */
+    private boolean loses(final int chunk, final int source, final int level, final boolean staysInZone) {
+        return !(staysInZone && level == TopologyOrder.ZONE) && spread.meetsMore(chunk, source, level);
+    }
+
+    /** Allows the domains that keep one level more than a chunk does. */
+    private void allow(final int source, final int chunk, final int regained, final boolean staysInZone) {
+        allowed.begin(request);
+        if (staysInZone) {
+            allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
+        }
+        for (int level = staysInZone ? TopologyOrder.RACK : TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
+            spread.keep(region, level != regained && spread.meetsMore(chunk, source, level) ? chunk : source, level);
+        }
+    }
+
+    /** The best allowed chunk that takes the segment now; notes whether any would once it is back. */
+    private int scan(final boolean isBelowHighWater) {
+        isAnyAway = false;
+        int best = RowTable.NONE;
+        for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
+            final int chunk = order.chunk(at);
+            if (chunks.adminState(chunk) != AdminState.IN_USE.value() || disks.isAiling(chunk)) {
+                continue;
+            }
+            if (isAway(chunk)) {
+                isAnyAway |= spread.isSeparate(chunk) && hasSpace(chunk, isBelowHighWater);
+            } else if (hasSpace(chunk, isBelowHighWater) && placement.takes(chunk) && isBetter(chunk, best)) {
+                best = chunk;
+            }
+        }
+        return best;
+    }
+
+    private boolean isAway(final int chunk) {
+        final int health = chunks.health(chunk);
+        return !isIsolatedForHealth(chunk)
+                && (health == Health.DISCONNECTED.value()
+                        || health == Health.INITIALIZING.value()
+                        || (health == Health.HEALTHY.value() && chunks.isolation(chunk) != 0));
+    }
+
+    /** As operators see it: maintenance comes first. */
+    private boolean isIsolatedForHealth(final int chunk) {
+        return chunks.isolation(chunk) != 0 && (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) == 0;
+    }
+
+    private boolean hasSpace(final int chunk, final boolean isBelowHighWater) {
+        final long bytes = request.segmentBytes();
+        if (chunks.health(chunk) == Health.INITIALIZING.value()) {
+            // Only its first keepalive reports its tiers.
+            return chunks.rawCapacityBytes(chunk) == 0 || chunks.rawCapacityBytes(chunk) >= bytes;
+        }
+        return chunks.offers(chunk, tier)
+                && limits.fits(chunk, request.limitedClass(), bytes, request.protects())
+                && (!isBelowHighWater || limits.staysBelowHighWater(chunk, tier, bytes));
+    }
+
+    /** A free slot first, then the lower fill. */
+    private boolean isBetter(final int chunk, final int other) {
+        if (other == RowTable.NONE) {
+            return true;
+        }
+        final boolean isFree = hasSlot.test(chunk);
+        return (request.takesSlot() && isFree != hasSlot.test(other)) ? isFree : fill(chunk) < fill(other);
+    }
+
+    private double fill(final int chunk) {
+        return (double) space.allocated(chunk, tier) / space.capacity(chunk, tier);
+    }
+
+    /** Whether a segment is safe on a chunk for a while. A failing disk counts even where the budget leaves its score whole. */
+    private boolean isSound(final int chunk) {
+        return chunks.health(chunk) == Health.HEALTHY.value()
+                && !isIsolatedForHealth(chunk)
+                && disks.get(chunk, DiskTable.Field.DESERVED_PENALTY) < DiskTable.SOUND;
+    }
+
+    private boolean isInZone(final int chunk) {
+        return nodes.zone(chunks.node(chunk)) == request.preferredZone();
+    }
+}
