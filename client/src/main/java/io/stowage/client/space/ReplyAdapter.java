@@ -267,9 +267,12 @@ final class ReplyAdapter {
             running.onReply();
         } else if (requests.awaits(correlationId, header.position())) {
             requests.onReply(correlationId, result, reason, expected, found);
+        } else if (spread.awaits(correlationId)) {
+            // Before the space report, which takes every id between its first and its last fragment for its own.
+            spread.onReply(result);
         } else if (report.owns(correlationId)) {
             report.onReply(correlationId, result, reason, expected, found, header.position(), nowNs);
-        } else if (!spread.onReply(correlationId, result)) {
+        } else {
             unmatched++;
             return;
         }

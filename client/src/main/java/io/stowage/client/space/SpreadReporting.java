@@ -3,6 +3,7 @@ package io.stowage.client.space;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.ResultCode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of the protocol that follow the chunks and report spread. They do nothing until the application asks for them. */
@@ -43,13 +44,12 @@ final class SpreadReporting {
         return monitor == null || publisher == null ? work : work + monitor.poll(nowNs) + publisher.poll(out, nowNs);
     }
 
-    /** False if the reply answers another command. */
-    boolean onReply(final long correlationId, final ResultCode result) {
-        if (publisher == null || !publisher.awaits(correlationId)) {
-            return false;
-        }
-        publisher.onReply(result);
-        return true;
+    boolean awaits(final long correlationId) {
+        return publisher != null && publisher.awaits(correlationId);
+    }
+
+    void onReply(final ResultCode result) {
+        Objects.requireNonNull(publisher).onReply(result);
     }
 
     boolean isInMaintenance(final int id) {
