@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.StopResult;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.keeper.MemoryDisks.Disk;
@@ -16,12 +19,14 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.MoveNodeEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
@@ -75,6 +80,14 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     /** Where disks stand that register from now on. */
     String rack = "r";
 
+    String zone = "z";
+
+    /** Until then no frame of the keeper reaches the server. */
+    long delayedUntilNs;
+
+    /** Sees the frames of the keeper's session, and may change them. */
+    Tap tap = new Tap() {};
+
     /** Segments for which a reposition was asked, counted with each request. */
     long askedRepositions;
 
@@ -100,6 +113,16 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     private long lastExtent;
     private long lastGeneration;
     private boolean isConnected;
+
+    interface Tap {
+        default void onOffered(final UnsafeBuffer frame) {}
+
+        default void beforeServer(final UnsafeBuffer frame) {}
+
+        default void beforeClient(final UnsafeBuffer frame) {}
+
+        default void afterProtocolPoll() {}
+    }
 
     Store(final int diskCount, final Random random) {
         disks = new MemoryDisks(random);
@@ -167,7 +190,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     /** The disk at a port gets whatever id is next. */
     Disk register(final int port) {
         final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + port);
-        server.require(server.registerNode(operator, ip, "n" + port, "z", rack, ""));
+        server.require(server.registerNode(operator, ip, "n" + port, zone, rack, ""));
         server.require(server.registerChunk(operator, ip, port, "", DISK_BYTES, 0));
         final Disk disk = Objects.requireNonNull(disks.all.get(port));
         disk.chunk = server.registeredChunk();
@@ -187,6 +210,26 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                 fences.put(port, server.fence());
             }
         }
+    }
+
+    /** Corrects the location of the node of a chunk. */
+    void moveNode(final int chunk, final String toZone, final String toRack) {
+        server.require(server.submit(server.begin(new MoveNodeEncoder(), operator)
+                .node(chunk)
+                .zone(toZone)
+                .rack(toRack)
+                .encodedLength()));
+    }
+
+    SpreadRow spread() {
+        return queries().safety().spread().getFirst();
+    }
+
+    /** One request of an operator; nodes have the ids of their chunks. */
+    StopResult checkStop(final long owner, final StopMode mode, final List<Integer> nodes) {
+        return queries()
+                .safety()
+                .checkStop(new StopRequest(owner, mode, mode == StopMode.CHECK ? 60_000 : 600_000, "test", 0, nodes));
     }
 
     BlockingQueries queries() {
@@ -261,7 +304,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                 item.sbeSkip();
             }
         }
-        toServer.add(copyOf(buffer, offset, length));
+        final UnsafeBuffer frame = copyOf(buffer, offset, length);
+        tap.onOffered(frame);
+        toServer.add(frame);
         return 1;
     }
 
@@ -312,14 +357,22 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             }
             disks.run(nowMs);
             for (UnsafeBuffer frame; (frame = toClient.poll()) != null; ) {
+                tap.beforeClient(frame);
                 protocol.onFrame(frame, 0, frame.capacity(), nowNs());
             }
-            for (UnsafeBuffer frame; (frame = toServer.poll()) != null; ) {
+            for (UnsafeBuffer frame; nowNs() >= delayedUntilNs && (frame = toServer.poll()) != null; ) {
+                tap.beforeServer(frame);
                 server.send(session, frame, frame.capacity());
             }
             protocol.poll(nowNs());
+            tap.afterProtocolPoll();
             keeper.poll(protocol, nowNs());
         }
+    }
+
+    /** Whether the session is up, and no frame is in flight. */
+    boolean isQuiet() {
+        return isConnected && toServer.isEmpty() && toClient.isEmpty();
     }
 
     void await(final String what, final BooleanSupplier isSo) {

@@ -1,0 +1,105 @@
+package io.stowage.engine;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ChunksQueryEncoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.EmHeartbeatEncoder;
+import io.stowage.codecs.MoveNodeEncoder;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.ReportSpreadEncoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SpreadQueryEncoder;
+import io.stowage.codecs.SpreadReplyDecoder;
+import io.stowage.engine.state.RulesLevel;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Three racks of two nodes with one chunk each, all with the ids 1 to 6, and an extent manager with extents of three replicas on all of them. */
+final class SafetyFixture extends EngineFixture {
+    static final int EM = 1;
+
+    SafetyFixture() {
+        this(RulesLevel.NEWEST);
+    }
+
+    SafetyFixture(final int level) {
+        super(level);
+        setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+        setConfig(ConfigKey.TICK_GAP_MS, 3_600_000);
+        setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
+        for (int node = 1; node <= 6; node++) {
+            addChunk(node, "r" + (node + 1) / 2);
+        }
+        connectEm(EM, 1);
+        hold(1, 10, 10, 10, 10, 10, 10);
+    }
+
+    void addChunk(final int node, final String rack) {
+        registerNode("10.0.0." + node, "n" + node, "z", rack);
+        registerChunk("10.0.0." + node, 10_000 + (int) status().chunks());
+        keepAlive(chunk(), 1, -1, 100 * EXTENT, 0);
+    }
+
+    /** Reports so many segments on the chunks from 1 on. */
+    void hold(final long version, final int... segments) {
+        final Row[] rows = IntStream.range(0, segments.length)
+                .filter(i -> segments[i] > 0)
+                .mapToObj(i -> new Row(i + 1, Provision.THICK, segments[i], segments[i] * EXTENT))
+                .toArray(Row[]::new);
+        reportBegin(EM, version);
+        reportRows(EM, version, rows);
+        local.require(reportEnd(EM, version, rows.length, checksum(rows), 1 << 3));
+    }
+
+    ChunksReplyDecoder chunks() {
+        local.submit(local.begin(new ChunksQueryEncoder(), operator()).encodedLength());
+        return local.reply(new ChunksReplyDecoder());
+    }
+
+    long safetyVersion() {
+        return chunks().safetyVersion();
+    }
+
+    void heartbeat(final int em, final Consumer<EmHeartbeatEncoder> fields) {
+        final EmHeartbeatEncoder heartbeat =
+                local.begin(new EmHeartbeatEncoder(), em(em, 1)).takesMoves(BooleanType.TRUE);
+        fields.accept(heartbeat);
+        heartbeat.quotasCount(0);
+        heartbeat.unusableCount(0);
+        local.require(local.submit(heartbeat.encodedLength()));
+    }
+
+    /** A report of twenty extents that survive two nodes, with further fields, and with the same answer to the first two stop checks. */
+    ResultCode reportSpread(
+            final long safetyVersion, final int unreadable, final Consumer<ReportSpreadEncoder.RowsEncoder> fields) {
+        local.buffer().setMemory(0, 1_024, (byte) 0);
+        final ReportSpreadEncoder report =
+                local.begin(new ReportSpreadEncoder(), em(EM, 1)).safetyVersion(safetyVersion);
+        final ReportSpreadEncoder.RowsEncoder row = report.rowsCount(1).next();
+        row.nodes().two(20);
+        fields.accept(row);
+        final ReportSpreadEncoder.ChecksEncoder checks = report.checksCount(2);
+        checks.next().check((short) 0).unreadable(unreadable);
+        checks.next().check((short) 1).unreadable(unreadable);
+        return local.submit(report.encodedLength());
+    }
+
+    void reportSpread(final Consumer<ReportSpreadEncoder.RowsEncoder> fields) {
+        local.require(reportSpread(safetyVersion(), 0, fields));
+    }
+
+    SpreadReplyDecoder.RowsDecoder spread() {
+        local.require(
+                local.submit(local.begin(new SpreadQueryEncoder(), operator()).encodedLength()));
+        return local.reply(new SpreadReplyDecoder()).rows().next();
+    }
+
+    void moveNode(final int node, final String zone, final String rack) {
+        local.require(local.submit(local.begin(new MoveNodeEncoder(), operator())
+                .node(node)
+                .zone(zone)
+                .rack(rack)
+                .encodedLength()));
+    }
+}

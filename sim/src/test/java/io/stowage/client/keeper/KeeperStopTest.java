@@ -1,0 +1,120 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.StopResult;
+import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The keeper answers stop checks exactly, for any set of nodes. */
+class KeeperStopTest {
+    private static final long OWNER = 4711;
+
+    private final Store store = new Store(6, new Random(1));
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private StopResult ask(final StopMode mode, final List<Integer> nodes) {
+        StopResult result = store.checkStop(OWNER, mode, nodes);
+        while (result.answer() == StopAnswer.PENDING) {
+            store.pass(100);
+            result = store.checkStop(OWNER, mode, nodes);
+        }
+        return result;
+    }
+
+    @Test
+    void shouldCountExactlyForEverySetOfNodes() {
+        final List<Extent> extents = new ArrayList<>(store.fill(6, Store.REPLICAS));
+        extents.addAll(store.fill(1, ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2)));
+        final Set<StopAnswer> answers = new HashSet<>();
+
+        for (int bits = 1; bits < 1 << 6; bits++) {
+            final List<Integer> nodes = BitSet.valueOf(new long[] {bits}).stream()
+                    .mapToObj(bit -> bit + 1)
+                    .toList();
+            final List<Long> unreadable = extents.stream()
+                    .filter(extent -> extent.currentChunks().stream()
+                                    .filter(chunk -> !nodes.contains(chunk))
+                                    .count()
+                            < extent.kind().needed())
+                    .map(Extent::id)
+                    .toList();
+
+            final StopResult result = ask(StopMode.CHECK, nodes);
+
+            assertThat(result.answer())
+                    .as("%s", nodes)
+                    .isEqualTo(unreadable.isEmpty() ? StopAnswer.YES : StopAnswer.NO);
+            assertThat(result.ems().getFirst().unreadable()).isEqualTo(unreadable.size());
+            assertThat(unreadable.isEmpty() ? List.of(0L) : unreadable)
+                    .contains(result.ems().getFirst().example());
+            answers.add(result.answer());
+        }
+        assertThat(answers).hasSize(2);
+    }
+
+    @Test
+    void shouldRelyNeitherOnAStaleSegmentNorOnANodeInMaintenance() {
+        final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
+        final List<Integer> chunks = extent.currentChunks();
+        store.server.require(store.server.maintenance(store.operator, chunks.get(1), true));
+        final StopResult before = ask(StopMode.CHECK, chunks.subList(0, 1));
+        assertThat(before.answer()).isEqualTo(StopAnswer.YES);
+        assertThat(before.ems().getFirst().lastCopy()).isEqualTo(1);
+
+        store.disks.of(chunks.get(2)).refusesWrites = true;
+        assertThat(store.write(extent.id())).isTrue();
+        store.pass(200);
+
+        assertThat(store.checkStop(OWNER, StopMode.CHECK, chunks.subList(0, 1)).answer())
+                .isEqualTo(StopAnswer.NO);
+    }
+
+    @Test
+    void shouldNotRelyOnARestartedDiskBeforeItIsCompared() {
+        final List<Integer> chunks = store.fill(1, Store.REPLICAS).getFirst().currentChunks();
+        assertThat(ask(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.YES);
+        final Disk last = store.disks.of(chunks.get(2));
+        store.disks.longestMs = 10_000;
+
+        last.files.clear();
+        last.incarnation++;
+        store.pass(2_000);
+
+        assertThat(ask(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.NO);
+    }
+
+    @Test
+    void shouldNotFinishAMoveOntoAHeldNode() {
+        final Extent extent =
+                store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 2)).getFirst();
+        store.pass(5_000);
+        store.disks.lateMs = 20_000;
+        store.server.require(
+                store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
+        store.await("the copy runs", () -> !store.disks.copies.isEmpty());
+        final List<Integer> held = List.of(
+                extent.currentChunks().getLast(),
+                store.disks.copies.getFirst().destination().id());
+
+        assertThat(ask(StopMode.HOLD, held).held()).isTrue();
+        store.pass(90_000);
+
+        assertThat(store.extent(extent.id()).currentChunks())
+                .anyMatch(chunk -> !held.contains(chunk))
+                .doesNotContain(extent.currentChunks().getFirst());
+    }
+}
