@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
             PlacementCommand.class,
             RecoverCommand.class,
             RebalanceCommand.class,
+            MayStopCommand.class,
             NetworkCommand.class,
             JournalCommand.class,
             ReplayCommand.class,
@@ -37,6 +38,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
+                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
     }
 }

@@ -1,0 +1,62 @@
+package io.stowage.bench.load;
+
+import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Report;
+import io.stowage.bench.output.Table;
+import java.util.List;
+import java.util.Locale;
+
+/** Stop checks by the size of the keeper's table. */
+public record MayStopReport(List<Row> rows, int chunks, int checks, Machine machine) implements Report {
+    private static final double TARGET_MS = 5_000;
+
+    /** Copies the list. */
+    public MayStopReport {
+        rows = List.copyOf(rows);
+    }
+
+    /**
+     * One table.
+     *
+     * @param medianMs       from the question to its answer.
+     * @param slowestMs      the same of the slowest check.
+     * @param longestPollMs  processor time of the longest {@code poll()} during any check.
+     * @param walkMs         the floor: processor time of one walk over the table that counts the same, the median.
+     * @param bytesPerExtent heap that the keeper's index takes.
+     * @param wrongAnswers   checks whose answer or count differs from that of the walk.
+     */
+    public record Row(
+            int extents,
+            double medianMs,
+            double slowestMs,
+            double longestPollMs,
+            double walkMs,
+            double bytesPerExtent,
+            int wrongAnswers) {}
+
+    @Override
+    public boolean hasFailed() {
+        return rows.stream().anyMatch(row -> row.wrongAnswers > 0);
+    }
+
+    @Override
+    public String text() {
+        return Table.of(rows)
+                        .column("extents", "%,d", Row::extents)
+                        .column("answer, ms", "%.0f", Row::medianMs)
+                        .column("slowest, ms", "%.0f", Row::slowestMs)
+                        .column("longest poll, ms", "%.1f", Row::longestPollMs)
+                        .column("one walk, ms", "%.1f", Row::walkMs)
+                        .column("longest poll / walk", "%.3f", row -> row.longestPollMs / row.walkMs)
+                        .column("bytes an extent", "%.1f", Row::bytesPerExtent)
+                        .column("wrong", Row::wrongAnswers)
+                        .verdict("target", row -> row.slowestMs <= TARGET_MS)
+                        .text()
+                + String.format(
+                        Locale.ROOT,
+                        "%nTarget: an answer within 5 s. %,d chunks, %d checks a table; %s%n",
+                        chunks,
+                        checks,
+                        machine.describe());
+    }
+}
