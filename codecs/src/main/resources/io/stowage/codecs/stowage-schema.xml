@@ -1606,7 +1606,7 @@
       <field name="tier" id="28" type="Tier" description="Tier"/>
       <field name="feasible" id="29" type="BooleanType" description="Nothing is missing, and there are as many places as the widest extent has segments"/>
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
-      <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, or too few of them remain"/>
+      <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

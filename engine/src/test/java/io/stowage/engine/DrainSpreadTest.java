@@ -199,6 +199,14 @@ class DrainSpreadTest {
     }
 
     @Test
+    void shouldNotEstimateTheSpreadOfADrainThatIsNotFeasible() {
+        threeRacks(89);
+
+        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.drain(1).lessSpread()).isEqualTo(BooleanType.FALSE);
+    }
+
+    @Test
     void shouldLoseAsMuchSpreadAsThePreviewSays() {
         threeRacks(60);
         fleet.maintenance(2, true);

@@ -6,7 +6,7 @@ import io.stowage.codecs.Tier;
 /**
  * The free space that a drain lacks to keep the spread in one tier of a pool.
  *
- * @param missingBytes in the zones or racks of the drained chunks, estimated; 0: none, too few of these remain, or the feature level is below 4.
+ * @param missingBytes in the zones or racks of the drained chunks, estimated; 0: none, too few of these remain, the drain is not feasible, or the feature level is below 4.
  * @param pool         id.
  * @param tier         of the pool.
  */

@@ -231,7 +231,7 @@ final class DrainQueries {
             leavingBytes += targets.takesPart(position) ? 0 : targets.load(position) - targets.target(position);
         }
         final boolean losesDomains = loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK);
-        final long spreadMissingBytes = losesDomains ? 0 : spreadMissingBytes();
+        final long spreadMissingBytes = (losesDomains || !isFeasible(leavingBytes)) ? 0 : spreadMissingBytes();
         row.missingBytes(headroom.missingBytes())
                 .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
                 .pool(pools.id(pool))
