@@ -2,6 +2,7 @@ package io.stowage.server;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChallengeResponseEncoder;
+import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.ConnectRequestEncoder;
@@ -20,6 +21,7 @@ import io.stowage.codecs.SessionKeepAliveEncoder;
 import io.stowage.codecs.SetMemberListEncoder;
 import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StatusQueryEncoder;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.UUID;
 import org.agrona.ExpandableArrayBuffer;
@@ -96,6 +98,15 @@ public final class FrameBuilder {
         final MaintenanceEncoder message = new MaintenanceEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
         message.node(node).until(0).on(on ? BooleanType.TRUE : BooleanType.FALSE);
+        return frame(buffer, message.encodedLength());
+    }
+
+    public UnsafeBuffer checkStop(final long owner, final StopMode mode, final int node) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final CheckStopEncoder message = new CheckStopEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        message.owner(owner).durationMs(60_000).domain(0).mode(mode).holder("");
+        message.nodesCount(1).next().node(node);
         return frame(buffer, message.encodedLength());
     }
 

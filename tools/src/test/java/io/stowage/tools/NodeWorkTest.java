@@ -232,6 +232,11 @@ class NodeWorkTest {
                 assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED))
                         .contains("needs level 3 of the rules");
             }
+            for (final String command :
+                    List.of("node may-stop n1 --hold 5m", "node roll --by rack --dry-run", "node unlock")) {
+                assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED))
+                        .contains("needs feature level 4");
+            }
             held.run("alloc", "--replicas", "3", "--count", "7", "--thick", "--segment-size", "100GiB")
                     .text();
             assertThat(held.run("node", "remove", "n3", "--yes").complaint(ExitCode.FAILED))

@@ -1,16 +1,26 @@
 package io.stowage.tools;
 
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.UpgradePolicy;
+import io.stowage.tools.connect.ServerConnection;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A server in this process, for commands that speak to one over shared memory. */
 final class TestServer implements AutoCloseable {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
     private final Path directory;
     private final StandaloneServer server;
 
@@ -67,6 +77,35 @@ final class TestServer implements AutoCloseable {
                 ? Stream.of(directory.toString())
                 : Stream.of("--dir", directory.toString(), "--timeout", "60");
         return Cli.answering(input, Stream.concat(Stream.of(args), patient).toArray(String[]::new));
+    }
+
+    BackgroundCommand start(final String... args) {
+        return new BackgroundCommand(
+                Stream.concat(Stream.of(args), Stream.of("--dir", directory.toString(), "--timeout", "60"))
+                        .toArray(String[]::new));
+    }
+
+    ServerConnection connect() {
+        return ServerConnection.of(server, TIMEOUT_NS);
+    }
+
+    <T> T operate(final Function<BlockingOperator, T> requests) {
+        try (ServerConnection connection = connect();
+                BlockingOperator operator =
+                        BlockingOperator.connect(connection.newSession(Role.OPERATOR), TIMEOUT_NS)) {
+            return requests.apply(operator);
+        }
+    }
+
+    Optional<StopLock> stopLock() {
+        return operate(operator -> operator.safety().stopLock());
+    }
+
+    List<String> nodesInMaintenance() {
+        return operate(BlockingOperator::nodes).stream()
+                .filter(NodeRow::maintenance)
+                .map(NodeRow::name)
+                .toList();
     }
 
     /** As in {@code 127.0.0.1:40123}. */

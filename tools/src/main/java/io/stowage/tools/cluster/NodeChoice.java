@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.server.health.Fleet;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** A set of nodes, by their names and racks. A mixin. */
+/** A set of nodes, by their names, racks and zones. A mixin. */
 final class NodeChoice {
     @Parameters(paramLabel = "NODE", arity = "0..*", split = ",", description = "Nodes: id, name or IP.")
     private List<Named> named = new ArrayList<>();
@@ -27,21 +29,26 @@ final class NodeChoice {
             description = "All nodes of these racks; ZONE/RACK where several zones have one of that name.")
     private List<String> racks = new ArrayList<>();
 
+    @Option(names = "--zone", paramLabel = "ZONE", split = ",", description = "All nodes of these zones.")
+    private List<String> zones = new ArrayList<>();
+
     boolean isEmpty() {
-        return named.isEmpty() && racks.isEmpty();
+        return named.isEmpty() && racks.isEmpty() && zones.isEmpty();
     }
 
     void require(final CommandSpec spec) {
         if (isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "name nodes, or a rack with --rack");
+            throw new ParameterException(spec.commandLine(), "name nodes, or use --rack or --zone");
         }
     }
 
     /** In the order of their ids. */
     List<NodeRow> nodes(final Fleet fleet) {
-        return Stream.concat(
+        return Stream.of(
                         named.stream().map(each -> node(fleet, each)),
-                        racks.stream().flatMap(rack -> rack(fleet, rack.strip()).stream()))
+                        racks.stream().flatMap(rack -> rack(fleet, rack.strip()).stream()),
+                        zones.stream().flatMap(zone -> zone(fleet, zone.strip()).stream()))
+                .flatMap(Function.identity())
                 .distinct()
                 .sorted(Comparator.comparingInt(NodeRow::node))
                 .toList();
@@ -54,6 +61,17 @@ final class NodeChoice {
                 .filter(chunk -> ids.contains(chunk.node()))
                 .sorted(Comparator.comparingInt(ChunkRow::chunk))
                 .toList();
+    }
+
+    /** A single rack or zone goes to the server by its id, so it may have any number of nodes. */
+    StopSet stopSet(final BlockingQueries state) {
+        final List<NodeRow> nodes = nodes(Fleet.of(state));
+        if (!named.isEmpty() || racks.size() + zones.size() != 1) {
+            return new StopSet(0, nodes);
+        }
+        final NodeRow any = nodes.getFirst();
+        return StopSet.ofDomain(
+                state.topology(), racks.isEmpty() ? List.of(any.zone()) : List.of(any.zone(), any.rack()), nodes);
     }
 
     /** As in {@code n1, n2}. */
@@ -82,6 +100,15 @@ final class NodeChoice {
                     paths.isEmpty()
                             ? "no rack '" + name + "'; 'stowage topology show' shows all"
                             : "which rack? There are " + Lines.some(paths));
+        }
+        return found;
+    }
+
+    private static List<NodeRow> zone(final Fleet fleet, final String name) {
+        final List<NodeRow> found =
+                fleet.nodes().stream().filter(node -> name.equals(node.zone())).toList();
+        if (found.isEmpty()) {
+            throw new ToolException("no zone '" + name + "'; 'stowage topology show' shows all");
         }
         return found;
     }

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 /** Nodes: the physical machines. */
 @Command(
         name = "node",
-        description = "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop.",
+        description =
+                "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop, unlock, roll.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
@@ -36,7 +37,9 @@ import picocli.CommandLine.Parameters;
             NodeDrains.Replace.class,
             NodeDrains.Remove.class,
             NodeCommand.Maintenance.class,
-            MayStop.class
+            MayStop.class,
+            Unlock.class,
+            RollCommand.class
         })
 public final class NodeCommand extends Group {
     private static final String NONE =

@@ -178,7 +178,7 @@ public final class RebalanceCommand extends Group {
         @Override
         protected final void check() {
             if (nodes.isEmpty() && chunks.isEmpty()) {
-                throw new ParameterException(spec().commandLine(), "name nodes, or use --rack or --chunk");
+                throw new ParameterException(spec().commandLine(), "name nodes, or use --rack, --zone or --chunk");
             }
         }
 

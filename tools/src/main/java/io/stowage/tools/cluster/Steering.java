@@ -25,4 +25,13 @@ final class Steering {
                     + "; 'stowage status' tells what holds it back");
         }
     }
+
+    /** Goes on only at a feature level that has the stop lock. */
+    static void requireStopLock(final BlockingQueries state, final String what) {
+        final int level = state.rules().level();
+        if (level < RulesLevel.V0_4) {
+            throw new ToolException(
+                    what + " needs feature level 4, and the cluster is at level " + level + "; see docs/upgrade.md");
+        }
+    }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether all data stays readable without some chunks. The server knows no extents: only how many segments stand where, how wide extents are, and that no two segments of
+ * Whether all data stays readable without some chunks, where the extent managers are not asked. The server knows no extents: only how many segments stand where, how wide extents are, and that no two segments of
  * one share a node. Yes and no follow from that, or are not said.
  */
 final class StopCheck {
@@ -154,9 +154,8 @@ final class StopCheck {
         final Set<Integer> nodes = going.stream().map(ChunkRow::node).collect(Collectors.toSet());
         final List<String> away = rows.stream()
                 .map(this::chunk)
-                .filter(chunk -> !stopping.contains(chunk.chunk())
-                        && (chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE))
-                .map(chunk -> fleet.name(chunk) + " (" + whyAway(chunk) + ')')
+                .filter(chunk -> !stopping.contains(chunk.chunk()) && isAway(chunk))
+                .map(chunk -> describeAway(fleet, chunk))
                 .toList();
         final int before = doubts.size();
         if (nodes.size() > 1) {
@@ -175,7 +174,12 @@ final class StopCheck {
         }
     }
 
-    private static String whyAway(final ChunkRow chunk) {
+    static boolean isAway(final ChunkRow chunk) {
+        return chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE;
+    }
+
+    /** As in {@code n3:10201 (in maintenance)}. */
+    static String describeAway(final Fleet fleet, final ChunkRow chunk) {
         final String health = switch (chunk.health()) {
             case HEALTHY -> "";
             case INITIALIZING -> "not heard yet";
@@ -189,7 +193,17 @@ final class StopCheck {
             case MAINTENANCE -> "in maintenance";
             default -> "isolated";
         };
-        return health + (health.isEmpty() || isolation.isEmpty() ? "" : " and ") + isolation;
+        return fleet.name(chunk) + " (" + health + (health.isEmpty() || isolation.isEmpty() ? "" : " and ") + isolation
+                + ')';
+    }
+
+    /** The extent managers whose heartbeats report missing or stale segments. */
+    static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> troubles) {
+        final Set<Integer> degraded = new HashSet<>();
+        state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
+        state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
+        troubles.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
+        return degraded;
     }
 
     private void checkHolders(final BlockingQueries state) {
@@ -197,10 +211,7 @@ final class StopCheck {
         holders.values().forEach(rows -> rows.forEach(row -> narrowest.merge(row.em(), row.narrowest(), Math::min)));
         final Map<Integer, MoverRow> movers =
                 state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
-        final Set<Integer> degraded = new HashSet<>();
-        state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
-        state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
-        troubles.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
+        final Set<Integer> degraded = degradedEms(state, troubles);
         narrowest.forEach((em, width) -> {
             final MoverRow mover = movers.get(em);
             if (mover == null || mover.silentMs() > 0) {

@@ -17,6 +17,7 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.DriverClock;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.session.Secrets;
 import io.stowage.tools.ToolException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +170,13 @@ public final class ServerConnection implements AutoCloseable {
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();
         return datagrams == null ? List.of(target.channel()) : List.of(datagrams, target.channel());
+    }
+
+    /** The TLS listeners that were named; none without TLS. */
+    public List<TlsEndpoint> tlsEndpoints() {
+        return tls == null
+                ? List.of()
+                : Stream.of(target.name().split(",")).map(TlsEndpoint::parse).toList();
     }
 
     /** The server's name for people: as in {@code localhost:5707}. */

@@ -76,6 +76,8 @@ final class JsonFacts {
             "chunk drain",
             "node drain",
             "node may-stop",
+            "node roll",
+            "node unlock",
             "rebalance exclude",
             "rebalance include",
             "rebalance pause",

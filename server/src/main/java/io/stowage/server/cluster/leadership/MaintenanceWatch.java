@@ -1,8 +1,10 @@
 package io.stowage.server.cluster.leadership;
 
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Engine;
@@ -11,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a leader must let another member lead because the node on which it stands is in maintenance: when an operator puts the
+ * Tells when a leader must let another member lead because the node on which it stands is in maintenance: when an operator or a hold puts the
  * node into it, and when the member is elected meanwhile; this only once, for else members that all stand on such nodes would pass
  * the leadership round for ever. Belongs to the service's thread of the moment.
  */
@@ -22,7 +24,11 @@ public final class MaintenanceWatch {
     private final IpAddresses.@Nullable Words address;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MaintenanceDecoder maintenance = new MaintenanceDecoder();
+    private final CheckStopDecoder stop = new CheckStopDecoder();
     private boolean hasYielded;
+
+    /** The owner of the stop lock whose hold this member has already reacted to; 0: none. */
+    private long yieldedToOwner;
 
     /**
      * Of one member, however often it joins.
@@ -49,7 +55,10 @@ public final class MaintenanceWatch {
 
     /** Whether an entry that was applied a moment ago has put this member's node into maintenance. */
     public boolean wantsToYield(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
-        if (isBlind() || Engine.templateId(buffer, offset, length) != MaintenanceDecoder.TEMPLATE_ID) {
+        final int template = isBlind() ? 0 : Engine.templateId(buffer, offset, length);
+        if (template == CheckStopDecoder.TEMPLATE_ID) {
+            return isNewHold(engine, buffer, offset, length);
+        } else if (template != MaintenanceDecoder.TEMPLATE_ID) {
             return false;
         }
         header.wrap(buffer, offset);
@@ -62,6 +71,23 @@ public final class MaintenanceWatch {
                 && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwn(id, name, ipHigh, ipLow));
     }
 
+    /** A hold is repeated every few seconds to renew it, and only its first entry counts. */
+    private boolean isNewHold(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
+        header.wrap(buffer, offset);
+        if (header.blockLength() < CheckStopDecoder.BLOCK_LENGTH
+                || length < MessageHeaderDecoder.ENCODED_LENGTH + CheckStopDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        stop.wrapAndApplyHeader(buffer, offset, header);
+        if (stop.modeRaw() == StopMode.CHECK.value()) {
+            return false;
+        }
+        final boolean isHeld = stop.modeRaw() == StopMode.HOLD.value() && isOn(engine);
+        final boolean isNew = isHeld && stop.owner() != yieldedToOwner;
+        yieldedToOwner = isHeld ? stop.owner() : 0;
+        return isNew;
+    }
+
     /** Whether this member, which was elected a moment ago, should not be the leader. */
     public boolean wantsToYield(final Engine engine) {
         if (!engine.isStarted()) {
@@ -70,6 +96,7 @@ public final class MaintenanceWatch {
         final boolean isOn = isOn(engine);
         final boolean wantsTo = isOn && !hasYielded;
         hasYielded = isOn;
+        yieldedToOwner = isOn ? yieldedToOwner : 0;
         return wantsTo;
     }
 

@@ -2,13 +2,16 @@ package io.stowage.server.cluster.leadership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.StopMode;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.HostEntryFrames;
 import io.stowage.server.cluster.TestCluster;
@@ -46,6 +49,25 @@ class MaintenanceWatchTest {
     @Test
     void shouldYieldWhenItsNodeEntersMaintenance() {
         assertThat(yieldsTo(watch, frames.maintenance(OWN, true))).isTrue();
+    }
+
+    @Test
+    void shouldYieldOnceForEachHoldOfItsNode() {
+        final HostEntryFrames host = new HostEntryFrames();
+        final int length = host.raiseLevel(RulesLevel.V0_4, 0);
+        apply(HostEntryFrames.HOST_SESSION, host.buffer(), length);
+        assertThat(yieldsTo(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OTHER))).isFalse();
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.LOCK, OWN))).isFalse();
+
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
+        assertThat(yieldsTo(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isFalse();
+
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.RELEASE, OWN))).isFalse();
+        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
+        assertThat(yieldsTo(watch, frames.bare(CheckStopDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
+                .isFalse();
     }
 
     @Test

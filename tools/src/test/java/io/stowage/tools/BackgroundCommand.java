@@ -1,0 +1,47 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.output.Terminal;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.concurrent.CompletableFuture;
+
+/** A command that runs in a thread of this process, while a test watches its output. */
+final class BackgroundCommand implements AutoCloseable {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final CompletableFuture<Integer> status = new CompletableFuture<>();
+    private final Thread thread;
+    private int seen;
+
+    BackgroundCommand(final String... args) {
+        final Terminal terminal =
+                new Terminal(new PrintWriter(out), new PrintWriter(err), new StringReader(""), false, false, false);
+        thread = Thread.ofPlatform().start(() -> status.complete(Stowage.run(terminal, args)));
+    }
+
+    /** Waits for a text that follows the one awaited before. */
+    void await(final String text) {
+        KeeperFleet.await(() -> status.isDone() || out.toString().indexOf(text, seen) >= 0);
+        assertThat(out.toString().substring(seen)).as(err.toString()).contains(text);
+        seen = out.toString().indexOf(text, seen) + text.length();
+    }
+
+    /** Has the effect of Ctrl-C. */
+    Cli.Result interrupt() {
+        thread.interrupt();
+        return result();
+    }
+
+    Cli.Result result() {
+        KeeperFleet.await(status::isDone);
+        return new Cli.Result(status.join(), out.toString(), err.toString());
+    }
+
+    @Override
+    public void close() {
+        interrupt();
+    }
+}

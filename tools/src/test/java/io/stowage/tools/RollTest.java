@@ -1,0 +1,215 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** {@code node roll}. Its command only writes a log; the test restarts the daemons afterwards, as an asynchronous reboot would. */
+@Tag("slow")
+@Timeout(300)
+class RollTest {
+    @TempDir
+    private Path directory;
+
+    private TestServer server;
+    private KeeperFleet fleet;
+    private Path log;
+    private String record;
+
+    @BeforeEach
+    void launch() {
+        server = TestServer.launch(directory.resolve("server"));
+        fleet = new KeeperFleet(server, "r1", "r1", "r2", "r2", "r3", "r3");
+        fleet.allocate(6, 3);
+        log = directory.resolve("log");
+        record = "echo \"$ROLL_GROUP|$ROLL_NODES|$ROLL_ADDRESSES|$ROLL_NODE_IDS\" >>'" + log + "'";
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(fleet, server);
+    }
+
+    @Test
+    void shouldWaitForRestartsRepairsAndSpreadBeforeTheNextRack() throws IOException {
+        try (BackgroundCommand roll = server.start("node", "roll", "--by", "rack", "--run", record)) {
+            roll.await("rack z1/r1: waiting for chunks n1:10201 (not restarted), n2:10201 (not restarted)");
+            assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
+            assertThat(roll("--from", "r2").complaint(ExitCode.FAILED)).contains("node roll, pid");
+
+            // Meanwhile a write misses rack 1, and new extents get two replicas in one rack.
+            final Runnable finishCopies = fleet.blockCopies();
+            fleet.markStale(
+                    1, Collections.min(Objects.requireNonNull(fleet.placement().get(1L))));
+            fleet.allocate(20, 3);
+            server.run("rebalance", "pause").text();
+            fleet.restart(1);
+            fleet.restart(2);
+            roll.await("waiting for the repair of 1 degraded extent");
+            assertThat(server.nodesInMaintenance()).isEmpty();
+            assertThat(server.run("node", "may-stop", "n3", "--hold", "5m").complaint(ExitCode.FAILED))
+                    .contains("the stop lock is held");
+
+            finishCopies.run();
+            roll.await("rack z1/r2: waiting for spread repair of 20 extents, which is paused");
+            assertThat(Files.readAllLines(log)).hasSize(1);
+
+            server.run("rebalance", "resume").text();
+            for (int rack = 2; rack <= 3; rack++) {
+                roll.await("rack z1/r" + rack + ": the command has ended");
+                fleet.restart(2 * rack - 1);
+                fleet.restart(2 * rack);
+            }
+            assertThat(roll.result().text()).doesNotContain("caution").endsWith("the roll is complete\n");
+        }
+        assertThat(Files.readAllLines(log))
+                .containsExactly(
+                        "z1/r1|n1 n2|10.0.0.1 10.0.0.2|1 2",
+                        "z1/r2|n3 n4|10.0.0.3 10.0.0.4|3 4",
+                        "z1/r3|n5 n6|10.0.0.5 10.0.0.6|5 6");
+        assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheHoldAfterAFailureAndResumePastIt() throws IOException {
+        final Cli.Result failed = server.run(
+                "node",
+                "roll",
+                "--by",
+                "rack",
+                "--wait-for",
+                "keepalive",
+                "--json",
+                "--run",
+                "[ $ROLL_GROUP != z1/r2 ]");
+
+        assertThat(failed.complaint(ExitCode.FAILED)).contains("exit status 1", "stay in maintenance", "--from z1/r2");
+        final JsonNode last = Cli.parse(failed.out().lines().toList().getLast());
+        assertThat(last.get("event").asString()).isEqualTo("STOPPED");
+        assertThat(last.get("resumeFrom").asString()).isEqualTo("z1/r2");
+        assertThat(server.nodesInMaintenance()).containsExactly("n3", "n4");
+        assertThat(roll().complaint(ExitCode.FAILED)).contains("node roll (stopped)");
+
+        // No repair can end, so a roll that gave up the hold first would wait for ever.
+        final Runnable finishCopies = fleet.blockCopies();
+        final List<Integer> nodes = Objects.requireNonNull(fleet.placement().get(1L));
+        fleet.markStale(1, nodes.contains(3) ? 3 : 4);
+        try (BackgroundCommand resumed = start("--from", "z1/r2")) {
+            resumed.await("rack z1/r2: the command has ended");
+            finishCopies.run();
+            resumed.result().text();
+        }
+        assertThat(Files.readAllLines(log)).map(line -> line.substring(0, 5)).containsExactly("z1/r2", "z1/r3");
+        assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldNotTakeAKilledDaemonForHealthy() {
+        fleet.kill(2);
+
+        try (BackgroundCommand roll = start()) {
+            roll.await("waiting for chunks n2:10201 (no keepalive yet)");
+            assertThat(server.run("chunk", "list", "--json").json().findValuesAsString("health"))
+                    .containsOnly("HEALTHY");
+            fleet.restart(2);
+            roll.result().text();
+        }
+    }
+
+    @Test
+    void shouldGiveUpAWaitAtItsTimeout() {
+        fleet.freeze();
+
+        assertThat(roll("--wait-timeout", "1s").complaint(ExitCode.FAILED))
+                .contains("timed out after 1 s waiting for a spread report of extent manager 7");
+        assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldTerminateItsCommandWhenInterruptedOrWhenTheLockIsLost() throws IOException {
+        final String[] endless = {
+            "node", "roll", "--by", "rack", "--from", "r1", "--run", "echo $$ >>'" + log + "'; exec sleep 600"
+        };
+        try (BackgroundCommand roll = server.start(endless)) {
+            KeeperFleet.await(() -> log.toFile().length() > 0);
+            assertThat(roll.interrupt().complaint(ExitCode.FAILED)).contains("interrupted", "--from z1/r1");
+        }
+        assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
+
+        final long logged = log.toFile().length();
+        try (BackgroundCommand roll = server.start(endless)) {
+            KeeperFleet.await(() -> log.toFile().length() > logged);
+            server.run("node", "unlock", "--force").text();
+            assertThat(roll.result().complaint(ExitCode.FAILED)).contains("was lost");
+        }
+        assertThat(server.stopLock()).isEmpty();
+        assertThat(server.nodesInMaintenance()).isEmpty();
+        assertThat(server.run("node", "roll", "--by", "node", "--run", "exec sleep 600", "--run-timeout", "100ms")
+                        .complaint(ExitCode.FAILED))
+                .contains("the command was terminated", "--from z1/r1/n1");
+        assertThat(Files.readAllLines(log))
+                .hasSize(2)
+                .allMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+    }
+
+    @Test
+    void shouldEndWhereNoWaitingCanHelp() {
+        final Cli.Result result = server.run("node", "roll", "--by", "zone", "--run", record);
+
+        assertThat(result.complaint(ExitCode.NO)).contains("waiting will not change that", "6 extents", "--by node");
+        assertThat(log).doesNotExist();
+        assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldPreviewWithoutTheLockAndRefuseWrongArguments() {
+        assertThat(roll("--dry-run", "--from", "r2").text())
+                .isEqualTo("yes       rack z1/r2: n3, n4\nyes       rack z1/r3: n5, n6\n");
+        assertThat(server.run("node", "roll", "--by", "zone", "--dry-run").status())
+                .isEqualTo(ExitCode.NO);
+        assertThat(roll("--from", "r9").complaint(ExitCode.FAILED)).contains("z1/r1, z1/r2, z1/r3");
+        assertThat(server.run("node", "roll", "--by", "rack").complaint(ExitCode.USAGE))
+                .contains("--run");
+        assertThat(log).doesNotExist();
+    }
+
+    @Test
+    void shouldGiveTheAddressOfANodeWhoseNameIsNoHostName() throws IOException {
+        server.run("node", "move", "n5", "--zone", "z1", "--rack", "r3", "--brick", "$(b 1)")
+                .text();
+        server.run("node", "rename", "n5", "n1 n2").text();
+
+        server.run("node", "roll", "--by", "brick", "--from", "$(b 1)", "--wait-for", "keepalive", "--run", record)
+                .text();
+
+        assertThat(Files.readAllLines(log))
+                .containsExactly("z1/r3/$(b 1)|10.0.0.5|10.0.0.5|5", "z1/r3/n6|n6|10.0.0.6|6");
+    }
+
+    private Cli.Result roll(final String... more) {
+        try (BackgroundCommand roll = start(more)) {
+            return roll.result();
+        }
+    }
+
+    private BackgroundCommand start(final String... more) {
+        return server.start(Stream.concat(
+                        Stream.of("node", "roll", "--by", "rack", "--wait-for", "keepalive", "--run", record),
+                        Stream.of(more))
+                .toArray(String[]::new));
+    }
+}
