@@ -67,6 +67,10 @@ final class ChunkMap implements ChunkListing.Listener {
         return id;
     }
 
+    long incarnation(final int id) {
+        return incarnations.get(id);
+    }
+
     /** Whether {@link #nextChanged} has yet to return a chunk. */
     boolean isChanged(final int id) {
         return changed.contains(id);

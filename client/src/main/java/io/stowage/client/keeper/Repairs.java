@@ -58,6 +58,7 @@ final class Repairs implements MovableSegments {
         private @Nullable RepairPlan plan;
         private @Nullable Reposition reposition;
         private @Nullable Copy copy;
+        private long destinationIncarnation;
         private boolean isPaused;
         private int failures;
         private long failedAtNs;
@@ -245,6 +246,7 @@ final class Repairs implements MovableSegments {
         final Copy copy =
                 new Copy(extent, plan.index(), sources(job, plan, extent, reposition), chunk(reposition.destination()));
         job.copy = copy;
+        job.destinationIncarnation = chunks.incarnation(reposition.destination());
         jobs.put(job.extent, job);
         copying.put(reposition.number(), copy);
         calls.start(
@@ -289,6 +291,8 @@ final class Repairs implements MovableSegments {
         final Extent extent = books.extent(job.extent);
         if (extent == null
                 || generation < extent.generation()
+                // The comparison that follows a restart has not looked for this segment.
+                || chunks.incarnation(reposition.destination()) != job.destinationIncarnation
                 || !copy.sources().stream().allMatch(source -> extent.isCurrentOn(source.id()))) {
             fail(protocol, job, reposition, copy);
             return;

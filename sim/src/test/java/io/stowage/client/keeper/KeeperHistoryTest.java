@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,7 @@ class KeeperHistoryTest {
                 }
                 use(store, random);
                 if (random.nextInt(8) == 0) {
-                    hurt(store, random);
+                    hurt(store, random, disk -> disk.files.clear());
                 }
                 store.pass(random.nextInt(10) == 0 ? 10_000 : 200);
                 for (final Extent extent : store.table.extents()) {
@@ -127,7 +128,8 @@ class KeeperHistoryTest {
             for (int step = 0; step < SAFETY_STEPS; step++) {
                 use(store, random);
                 if (random.nextInt(12) == 0) {
-                    hurt(store, random);
+                    // Nobody can know of a disk that is emptied behind the back of its daemon.
+                    hurt(store, random, oracle::restartEmpty);
                 }
                 operate(store, oracle, random);
                 store.pass(random.nextInt(10) == 0 ? 3_000 : 200);
@@ -208,7 +210,7 @@ class KeeperHistoryTest {
         }
     }
 
-    private static void hurt(final Store store, final Random random) {
+    private static void hurt(final Store store, final Random random, final Consumer<Disk> empty) {
         final Disk disk = store.disks.of(1 + random.nextInt(store.disks.all.size()));
         switch (random.nextInt(12)) {
             case 0, 1 -> disk.isUp = false;
@@ -222,7 +224,7 @@ class KeeperHistoryTest {
                                 .allMatch(extent -> store.goodSegments(extent)
                                         > extent.kind().needed())
                         && store.table.extents().stream().noneMatch(extent -> store.keeper.isCopying(extent.id()))) {
-                    disk.files.clear();
+                    empty.accept(disk);
                 }
             }
             default -> {

@@ -117,4 +117,25 @@ class KeeperStopTest {
                 .anyMatch(chunk -> !held.contains(chunk))
                 .doesNotContain(extent.currentChunks().getFirst());
     }
+
+    @Test
+    void shouldNotStoreACopyWhoseDestinationHasRestartedMeanwhile() {
+        final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
+        store.pass(5_000);
+        store.disks.lateMs = 20_000;
+        store.server.require(
+                store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
+        store.await("the copy runs", () -> !store.disks.copies.isEmpty());
+        final Disk destination =
+                store.disks.of(store.disks.copies.getFirst().destination().id());
+        store.await("it is written, and not yet answered", () -> !destination.files.isEmpty());
+
+        destination.files.clear();
+        destination.incarnation++;
+        store.await(
+                "it has moved",
+                () -> store.extent(extent.id()).indexOf(extent.currentChunks().getFirst()) < 0);
+
+        assertThat(store.goodSegments(store.extent(extent.id()))).isEqualTo(3);
+    }
 }

@@ -132,9 +132,7 @@ final class SafetyOracle implements Store.Tap {
     @Override
     public void afterProtocolPoll() {
 
-        final BlockingQueries queries = store.queries();
-        chunks = queries.chunks().stream().collect(Collectors.toMap(ChunkRow::chunk, row -> row));
-        nodes = queries.nodes().stream().collect(Collectors.toMap(NodeRow::node, row -> row));
+        readChunks();
         final List<Extent> extents = new ArrayList<>(store.isQuiet() ? store.table.extents() : reported);
         extents.addAll(ofOldClient);
         judgeClaim(store.spread(), extents);
@@ -144,6 +142,12 @@ final class SafetyOracle implements Store.Tap {
             wiped.forEach(
                     (chunk, ids) -> ids.removeIf(id -> store.disks.of(chunk).generation(id) > 0));
         }
+    }
+
+    private void readChunks() {
+        final BlockingQueries queries = store.queries();
+        chunks = queries.chunks().stream().collect(Collectors.toMap(ChunkRow::chunk, row -> row));
+        nodes = queries.nodes().stream().collect(Collectors.toMap(NodeRow::node, row -> row));
     }
 
     private void judgeClaim(final SpreadRow claim, final List<Extent> extents) {
@@ -191,6 +195,10 @@ final class SafetyOracle implements Store.Tap {
                         : result.outcome().reason().name(),
                 1,
                 Integer::sum);
+        if (checks.size() > 1 || result.held()) {
+            // A hold may just have begun or ended.
+            readChunks();
+        }
         if (result.answer() == StopAnswer.YES) {
             extents.forEach(extent -> judgeStop(check, extent, true));
         }
