@@ -73,6 +73,40 @@ tests:
               summary: 5 segments are missing of extents that may lose no other one
               action: "Run: stowage recover status"
 
+  - name: Unreadable extents and refused spread repair name their pool, and a short gap in the reports is no alert
+    interval: 1m
+    input_series:
+      - series: 'stowage_pool_unreadable_extents{pool="default",tier="capacity"}'
+        values: "2x40"
+      - series: 'stowage_pool_poorly_spread_extents{pool="default",tier="capacity",move="refused"}'
+        values: "8x40"
+      - series: 'stowage_finding{code="SPREAD_UNKNOWN",level="warn"}'
+        values: "0 1 1 0x5 1x30"
+    alert_rule_test:
+      - alertname: StowageDataUnreadable
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, pool: default, tier: capacity}
+            exp_annotations:
+              summary: 2 extents of pool default cannot be read
+              action: "Run: stowage health, and bring back the chunks that it names"
+      - alertname: StowageSpreadRepairRefused
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {severity: warning, pool: default, tier: capacity}
+            exp_annotations:
+              summary: 8 extents of pool default stay poorly spread
+              action: "Run: stowage rebalance status, and add capacity in another failure domain"
+      - alertname: StowageHealthWarning
+        eval_time: 2m
+      - alertname: StowageHealthWarning
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, code: SPREAD_UNKNOWN}
+            exp_annotations:
+              summary: Stowage finds SPREAD_UNKNOWN
+              action: "Run: stowage health"
+
   - name: Each finding is an alert, and planned work only when it lasts
     interval: 1m
     input_series:

@@ -43,6 +43,7 @@ groups:
         annotations:
           summary: "Stowage finds {{ $labels.code }}"
           action: "Run: stowage health"
+      # SPREAD_UNKNOWN briefly follows each change of the topology, so keep a delay here.
       - alert: StowageHealthWarning
         expr: max by (code) (stowage_finding{level="warn",code!~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
         for: 5m
@@ -67,6 +68,22 @@ groups:
         annotations:
           summary: "{{ $value }} segments are missing of extents that may lose no other one"
           action: "Run: stowage recover status"
+      - alert: StowageDataUnreadable
+        expr: max by (pool, tier) (stowage_pool_unreadable_extents) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} extents of pool {{ $labels.pool }} cannot be read"
+          action: "Run: stowage health, and bring back the chunks that it names"
+      - alert: StowageSpreadRepairRefused
+        expr: max by (pool, tier) (stowage_pool_poorly_spread_extents{move="refused"}) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} extents of pool {{ $labels.pool }} stay poorly spread"
+          action: "Run: stowage rebalance status, and add capacity in another failure domain"
       - alert: StowageRebuildNeedsSpace
         expr: sum(stowage_em_waiting_segments{for="space"}) > 0
         for: 10m

@@ -77,8 +77,8 @@ class ClusterCommandsTest {
         assertThat(headroom.get("losableRacks").intValue()).isEqualTo(2);
         assertThat(headroom.get("losableZones").intValue()).isZero();
         assertThat(server.run("status").text())
-                .contains("loss      nothing is stored yet\n", "          new data may still take 2.8 TiB\n")
-                .containsIgnoringWhitespaces("changed lately (no fault: only new capabilities");
+                .contains("rebuild   nothing is stored yet\n", "          new data may still take 2.8 TiB\n")
+                .containsIgnoringWhitespaces("changed lately (no fault: balance, spread repair and new capabilities");
 
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
@@ -87,7 +87,7 @@ class ClusterCommandsTest {
         assertThat(server.run("status").text())
                 .contains(
                         "health    ok\n",
-                        "loss      if a chunk is lost, it can be rebuilt only on a further node: extents\n",
+                        "rebuild   if a chunk is lost, it can be rebuilt only on a further node: extents\n",
                         "\n          have up to 3 segments, and each needs a node of its own\n");
         final JsonNode loss =
                 server.run("status", "--json").json().get("headroom").get(0);

@@ -105,8 +105,43 @@ class ClusterMetricsTest {
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(answered)
                     .as(
-                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks")
-                    .isEqualTo(11);
+                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock")
+                    .isEqualTo(13);
+        }
+    }
+
+    @Test
+    void shouldExportSurvivalOnlyWhileItIsKnown(@TempDir final Path scratch) throws IOException {
+        final Path reported = OWN.resolve("poor-spread.jsonl");
+        final Path outdated = Files.writeString(
+                scratch.resolve("outdated.jsonl"),
+                Files.readString(reported) + "{\"command\":\"moveNode\",\"node\":1,\"zone\":\"z\",\"rack\":\"r3\"}\n");
+
+        assertThat(metricsAfter(reported))
+                .contains(
+                        "stowage_pool_survival_known{pool=\"default\",tier=\"capacity\"} 1.0",
+                        "stowage_pool_survives{domain=\"node\",pool=\"default\",tier=\"capacity\"} 2.0",
+                        "stowage_pool_survives{domain=\"rack\",pool=\"default\",tier=\"capacity\"} 0.0",
+                        "stowage_pool_dependent_extents{domain=\"rack\",pool=\"default\",tier=\"capacity\"} 4.0",
+                        "stowage_pool_poorly_spread_extents{move=\"refused\",pool=\"default\",tier=\"capacity\"} 3.0",
+                        "stowage_pool_degraded_extents{pool=\"default\",tier=\"capacity\"} 2.0",
+                        "stowage_pool_unreadable_extents{pool=\"default\",tier=\"performance\"} 1.0",
+                        "stowage_stop_lock_nodes 1.0");
+        assertThat(metricsAfter(outdated))
+                .contains(
+                        "stowage_pool_survival_known{pool=\"default\",tier=\"capacity\"} 0.0",
+                        "stowage_finding{code=\"SPREAD_UNKNOWN\",level=\"warn\"} 1.0")
+                .noneMatch(line -> line.startsWith("stowage_pool_survives"));
+    }
+
+    private List<String> metricsAfter(final Path scenario) throws IOException {
+        status.leadsWhen(() -> true);
+        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+                AdminServer server =
+                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+            logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+            status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
+            return page(engine, server.url() + "/metrics").lines().toList();
         }
     }
 
@@ -119,19 +154,12 @@ class ClusterMetricsTest {
                 {"chunk":1,"tier":"CAPACITY","provision":"THICK","priority":"NORMAL","segments":1,"bytes":268435456}]}
                 {"tick":310000}
                 """);
-        status.leadsWhen(() -> true);
-        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
-                AdminServer server =
-                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
-            logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
-            status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
 
-            assertThat(page(engine, server.url() + "/metrics").lines())
-                    .contains(
-                            "stowage_em_missing_segments{em=\"21\",may_lose=\"unknown\"} 1.0",
-                            "stowage_finding{code=\"SEGMENT_MISSING\",level=\"warn\"} 1.0",
-                            "stowage_finding{code=\"EM_SILENT\",level=\"warn\"} 1.0");
-        }
+        assertThat(metricsAfter(scenario))
+                .contains(
+                        "stowage_em_missing_segments{em=\"21\",may_lose=\"unknown\"} 1.0",
+                        "stowage_finding{code=\"SEGMENT_MISSING\",level=\"warn\"} 1.0",
+                        "stowage_finding{code=\"EM_SILENT\",level=\"warn\"} 1.0");
     }
 
     private static List<Path> scenarios() throws IOException {

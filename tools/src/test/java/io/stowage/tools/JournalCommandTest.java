@@ -97,6 +97,18 @@ class JournalCommandTest {
     }
 
     @Test
+    void shouldDumpSpreadReportsAndStopChecks() throws IOException {
+        ScenarioJournal.ofToday(directory, Files.readString(Path.of("src/test/resources/metrics/poor-spread.jsonl")));
+
+        assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "ReportSpread")
+                        .json()
+                        .at("/fields/rows/0/racks"))
+                .isEqualTo(Cli.parse("{\"none\":4,\"one\":5,\"two\":0,\"more\":0}"));
+        assertThat(Cli.run("journal", "dump", directory.toString(), "--text").text())
+                .contains("racks={none=4 one=5} zones={none=9} degraded=2", "mode=HOLD holder=ann nodes=[node=2]");
+    }
+
+    @Test
     void shouldRefuseToDumpACommandThatIsNone() {
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "RegisterChunks")
                         .complaint(ExitCode.FAILED))

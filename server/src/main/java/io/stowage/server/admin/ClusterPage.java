@@ -12,7 +12,9 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceState;
@@ -22,7 +24,9 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.server.admin.ChunkMetric.Scope;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.DomainLevel;
 import io.stowage.server.health.Figures;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.HealthCode;
@@ -30,6 +34,7 @@ import io.stowage.server.health.Level;
 import io.stowage.server.health.Missing;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolSafety;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -80,7 +85,7 @@ final class ClusterPage {
         page.add(Metrics.REPORTS_OWED, state.emsThatOweReports().size());
     }
 
-    /** What pools could take and lose. */
+    /** What pools could take and rebuild. */
     void addPools() {
         final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
         for (final HeadroomRow row : state.headroom()) {
@@ -95,6 +100,29 @@ final class ClusterPage {
             page.add(Metrics.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
             page.add(Metrics.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
         }
+    }
+
+    /** What the data survives, and the stop lock. */
+    void addSafety() {
+        final DataSafety safety = DataSafety.of(state);
+        for (final PoolSafety each : safety.pools()) {
+            final SpreadRow row = each.row();
+            final String pool = each.name();
+            final String tier = lower(row.tier());
+            page.add(Metrics.POOL_SURVIVAL_KNOWN, row.known() ? 1 : 0, pool, tier);
+            for (final DomainLevel level : DomainLevel.values()) {
+                each.survives(level)
+                        .ifPresent(count -> page.add(Metrics.POOL_SURVIVES, count, pool, tier, level.noun()));
+                page.add(Metrics.POOL_DEPENDENT, each.dependOnOne(level), pool, tier, level.noun());
+            }
+            page.add(Metrics.POOL_UNREADABLE, row.unreadable(), pool, tier);
+            page.add(Metrics.POOL_DEGRADED, row.degraded(), pool, tier);
+            page.add(Metrics.POOL_POORLY_SPREAD, row.movesWaiting(), pool, tier, "waiting");
+            page.add(Metrics.POOL_POORLY_SPREAD, row.movesRefused(), pool, tier, "refused");
+        }
+        final StopLock lock = safety.stopLock();
+        page.add(Metrics.STOP_LOCK_LEFT, lock == null ? 0 : lock.leftMs() / MS_PER_SECOND);
+        page.add(Metrics.STOP_LOCK_NODES, lock == null ? 0 : lock.nodes());
     }
 
     /** Nothing below level 3 of the rules. */

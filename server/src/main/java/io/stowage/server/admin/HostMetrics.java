@@ -99,6 +99,7 @@ final class HostMetrics {
                 state.addCluster();
                 state.addEms();
                 state.addPools();
+                state.addSafety();
                 state.addMoves();
             }
             state.addChunks(scope);

@@ -66,10 +66,44 @@ public final class Metrics {
             "stowage_pool_stranded_bytes", "free room that extents over several nodes cannot use", "pool", "tier");
     static final Metric POOL_LOSABLE = cluster(
             "stowage_pool_losable",
-            "largest domains that may be lost one after the other, so that everything can still be rebuilt",
+            "largest domains that the free space could rebuild, one after the other; not what the data survives",
             "pool",
             "tier",
             "domain");
+    static final Metric POOL_SURVIVES = cluster(
+            "stowage_pool_survives",
+            "domains that may fail at once while all data stays readable; 3 means 3 or more. Absent where that is not known, or the pool has no extents",
+            "pool",
+            "tier",
+            "domain");
+    static final Metric POOL_SURVIVAL_KNOWN = cluster(
+            "stowage_pool_survival_known",
+            "1 while every extent manager with data there has a current spread report. At 0 the counts of extents are lower bounds",
+            "pool",
+            "tier");
+    static final Metric POOL_DEPENDENT = cluster(
+            "stowage_pool_dependent_extents",
+            "readable extents that the failure of one domain would make unreadable",
+            "pool",
+            "tier",
+            "domain");
+    static final Metric POOL_UNREADABLE = cluster(
+            "stowage_pool_unreadable_extents",
+            "extents with too few current, reachable segments to be read",
+            "pool",
+            "tier");
+    static final Metric POOL_DEGRADED =
+            cluster("stowage_pool_degraded_extents", "extents with a stale or unreachable segment", "pool", "tier");
+    static final Metric POOL_POORLY_SPREAD = cluster(
+            "stowage_pool_poorly_spread_extents",
+            "extents that a move would spread better, by whether that move is waiting or was refused",
+            "pool",
+            "tier",
+            "move");
+    static final Metric STOP_LOCK_LEFT =
+            cluster("stowage_stop_lock_remaining_seconds", "time until the stop lock expires; 0 while it is free");
+    static final Metric STOP_LOCK_NODES =
+            cluster("stowage_stop_lock_nodes", "nodes that the stop lock keeps in maintenance");
     static final Metric BALANCE_STATE = cluster(
             "stowage_balance_state",
             "1 for the state that `stowage rebalance status` shows, else 0",

@@ -55,6 +55,7 @@ public record Diagnosis(List<Finding> findings) {
         DoorFindings.addCertificate(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
+        SpreadFindings.add(findings, seen.safety());
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
@@ -293,7 +294,7 @@ public record Diagnosis(List<Finding> findings) {
         final List<InBrief> full = new ArrayList<>();
         final List<InBrief> nearlyFull = new ArrayList<>();
         final List<InBrief> exposed = new ArrayList<>();
-        final boolean isMore = seen.status().lost() + seen.status().disconnected() > 0;
+        final boolean isMore = seen.hasUnreachableChunks();
         int away = 0;
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0) {
@@ -334,7 +335,7 @@ public record Diagnosis(List<Finding> findings) {
             }
             final @Nullable WorstLoss loss = seen.worstLoss(row);
             if (loss == null && !PoolRoom.isLosable(row)) {
-                exposed.add(InBrief.of(row, "may lose nothing now", "nothing may be lost now"));
+                exposed.add(InBrief.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
             } else if (loss != null && loss.isWarned()) {
                 exposed.add(InBrief.of(row, "could not rebuild all that may be lost", loss.text(isMore)));
             }

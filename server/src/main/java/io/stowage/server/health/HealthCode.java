@@ -185,6 +185,21 @@ public enum HealthCode {
             "Extents have too few segments left to be rebuilt: no replica, or fewer than k shards, on chunks that are not LOST.",
             "bring back the LOST chunks with their disks, and remove none of them; else restore the volumes from a backup. The extent manager knows which ones",
             Level.ERROR),
+    /** Extents that cannot be read now. */
+    DATA_UNREADABLE(
+            "Extent managers report extents with too few segments that are current and reachable. The data returns with its chunks.",
+            "bring back the chunks that are unresponsive or LOST, and remove none of them; 'stowage chunk list' shows them",
+            Level.ERROR),
+    /** Extents that a move would spread better. */
+    SPREAD_POOR(
+            "Extents have more segments in one zone, rack, brick or node than the topology requires, so they may survive fewer failures than they could. The finding says whether the [repair](balance.md#spread-repair) runs.",
+            "wait while it is repaired; refused moves need capacity in another failure domain. 'stowage rebalance status' shows the progress",
+            Level.WARN),
+    /** Spread reports that are overdue. */
+    SPREAD_UNKNOWN(
+            "An extent manager with data is unresponsive, or its spread report is outdated, so [what the data survives](safety.md) is not known. Not raised for one that never reports spread.",
+            "wait a few seconds after a change of the topology or of a chunk's state; otherwise start the extent manager, or read its log. 'stowage em list' shows the reports",
+            Level.WARN),
     /** The last segments are not on their disks. */
     SEGMENTS_GONE(
             "Segments are gone from disks that keep alive, or are older than their extents, and too few others are left to rebuild them.",
@@ -230,13 +245,13 @@ public enum HealthCode {
             Level.ERROR),
     /** Uneven pools that stay so. */
     BALANCE_STUCK(
-            "The chunks of a pool are unevenly full, and balance has moved nothing for minutes, or cannot run. Not told while it is paused, outside its window, or waits for the topology to settle.",
+            "The chunks of a pool are unevenly full, and balance has moved nothing for minutes, or cannot run. Not told while it is paused, outside its window, or waits for rebuilds, spread repair or a stable topology.",
             "'stowage rebalance status' tells why, and what helps; 'stowage rebalance pause' if the pool may stay so",
             Level.WARN),
-    /** Nothing may be lost. */
+    /** Too little free space for a rebuild. */
     REBUILD_IMPOSSIBLE(
             "If another chunk of the pool were lost, or what `REBUILD_HEADROOM` names, not all of it could be rebuilt. Not told of a pool that has no more nodes than an extent has segments: it never could.",
-            "add chunks on further nodes, or free space; 'stowage status' shows what can be lost",
+            "add chunks on further nodes, or free space; 'stowage status' shows what the free space suffices for",
             Level.WARN);
 
     private final String meaning;

@@ -30,6 +30,8 @@ public final class MoveWords {
             case NO_MOVERS -> "no extent manager that holds data is heard and takes moves";
             case CHUNKS_UNUSABLE -> "the chunks that should give or gain are silent, isolated or faulty";
             case TOPOLOGY_CHANGING -> "it waits until the topology has been unchanged for TOPOLOGY_STABLE_MS";
+            case WAITS_FOR_RECOVERY -> "it waits until the rebuilds in the pool have finished";
+            case WAITS_FOR_SPREAD -> "it waits until poor spread is repaired";
             default -> "for a reason that this version does not know";
         };
     }
@@ -49,6 +51,8 @@ public final class MoveWords {
                 "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
             case TOPOLOGY_CHANGING ->
                 "wait; if all new nodes have joined, a shorter TOPOLOGY_STABLE_MS starts it sooner";
+            case WAITS_FOR_RECOVERY ->
+                "wait; 'stowage recover status' shows the rebuilds. With BALANCE_WAITS_FOR_RECOVERY = 0 balance runs beside them";
             default -> "";
         };
     }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param usable       extents that still fit into each tier of each pool.
  * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
+ * @param safety       what the data survives.
  * @param ailing       chunks with a poor disk or link.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
@@ -60,6 +61,7 @@ public record Observation(
         List<UsableRoomRow> usable,
         List<ThinRoom> thin,
         Moves moves,
+        DataSafety safety,
         List<DiskRow> ailing,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
@@ -103,6 +105,7 @@ public record Observation(
                 state.usableRoom(),
                 ThinRoom.of(state, headroom, losses, config),
                 moves,
+                DataSafety.of(state, headroom),
                 ailing,
                 fleet);
     }
@@ -126,6 +129,11 @@ public record Observation(
                                 .anyMatch(row -> row.pool() == tier.pool()
                                         && row.tier() == tier.tier()
                                         && row.extentsOfTwo() == 0));
+    }
+
+    /** Whether some chunk is DISCONNECTED or LOST. */
+    public boolean hasUnreachableChunks() {
+        return status.lost() + status.disconnected() > 0;
     }
 
     /** Empty where the tier holds no thin data, or takes as much of it as of thick data. */
@@ -172,6 +180,7 @@ public record Observation(
                         usable,
                         thin,
                         moves,
+                        safety,
                         ailing,
                         Fleet.of(state));
     }

@@ -7,7 +7,7 @@ import io.stowage.codecs.FailureDomain;
 public final class PoolRoom {
     private PoolRoom() {}
 
-    /** Whether at least a chunk may be lost and all can be rebuilt. */
+    /** Whether the free space suffices to rebuild at least one chunk. */
     public static boolean isLosable(final HeadroomRow row) {
         return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
                 > 0;

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BalanceStatus;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceRole;
@@ -12,8 +13,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import io.stowage.server.health.Concern;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
@@ -21,19 +25,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How far balance and drains are, and what is in their way. */
+/** How far balance, spread repair and drains are, and what is in their way. */
 final class BalancePage {
     private static final long WHOLE_PPM = 1_000_000;
 
     private final BlockingQueries state;
     private final Fleet fleet;
+    private final DataSafety safety;
     private final Lines lines = new Lines();
 
     private BalancePage(final BlockingQueries state) {
         this.state = state;
         fleet = Fleet.of(state);
+        safety = DataSafety.of(state);
     }
 
     /** Moves off the chunks of a node, by the last reason of each chunk. */
@@ -167,7 +174,10 @@ final class BalancePage {
                 .add(
                         "left out",
                         Lines.some(leftOut.stream().map(fleet::chunkName).toList()));
+        final Optional<PoolSafety> spread = safety.pool(row.pool(), row.tier());
+        spread.ifPresent(this::addSpread);
         final Map<String, @Nullable Object> json = json(fleet, row);
+        json.put("spread", spread.map(SafetyJson::pool).orElse(null));
         json.put("leftOut", leftOut);
         json.put(
                 "refused",
@@ -179,6 +189,22 @@ final class BalancePage {
                                 "moves", each.getValue()))
                         .toList());
         return json;
+    }
+
+    private void addSpread(final PoolSafety pool) {
+        final SpreadRow row = pool.row();
+        final List<String> words = new ArrayList<>();
+        if (pool.poorlySpread() > 0) {
+            words.add(SurvivalWords.repair(row.repair()) + ": " + SurvivalWords.progress(row));
+            words.add(SurvivalWords.remedy(row));
+        } else if (row.known() && !pool.isEmpty()) {
+            words.add("no repair is due"
+                    + (row.movesDone() == 0 ? "" : "; the last one took " + Text.count(row.movesDone(), "move")));
+        }
+        if (!row.known()) {
+            words.add("not known" + (pool.extents() == 0 ? "" : " for all extents") + ": " + pool.whyUnknown());
+        }
+        lines.add("spread", words);
     }
 
     /** The most first. */
@@ -205,8 +231,8 @@ final class BalancePage {
         final String migrate = "migrate " + status.migrate() + ": "
                 + switch (status.migrate()) {
                     case LOW, MEDIUM -> "locality and spread first, then balance";
-                    case HIGH -> "balance first";
-                    case VERY_HIGH -> "only balance";
+                    case HIGH -> "spread first, then balance";
+                    case VERY_HIGH -> "balance first";
                     default -> "nothing is steered yet";
                 };
         return status.pools().stream().noneMatch(row -> row.tier() == Tier.PERFORMANCE)

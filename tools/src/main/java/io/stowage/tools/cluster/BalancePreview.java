@@ -6,6 +6,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceState;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MoveWords;
 import io.stowage.tools.output.Column;
@@ -36,13 +37,15 @@ final class BalancePreview {
     private final List<BoundDomain> bound;
     private final @Nullable HeadroomRow now;
     private final @Nullable HeadroomRow afterwards;
+    private final boolean isUnprotected;
 
     private BalancePreview(
             final BlockingQueries state,
             final Fleet fleet,
             final BalanceRow row,
             final List<HeadroomRow> headroom,
-            final List<LossRow> losses) {
+            final List<LossRow> losses,
+            final DataSafety safety) {
         this.fleet = fleet;
         this.row = row;
         targets = state.moves().targets(row.pool(), row.tier()).stream()
@@ -57,21 +60,29 @@ final class BalancePreview {
                 .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
                 .mapToInt(LossRow::widest)
                 .reduce(1, Math::max);
-        afterwards = row.state() == BalanceState.EVEN
+        final HeadroomRow balanced = row.state() == BalanceState.EVEN
                 ? now
                 : new PoolWithout(fleet, state.config(), row.pool(), Set.of())
                         .headroom(
                                 row.tier(),
                                 widest,
                                 targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
+        // Balance does not repair spread: what the reports disprove now stays disproved.
+        afterwards = balanced == null
+                ? null
+                : safety.pool(row.pool(), row.tier())
+                        .map(pool -> pool.limit(balanced))
+                        .orElse(balanced);
+        isUnprotected = now != null && safety.isUnprotected(now);
     }
 
     static Page of(final BlockingQueries state, final boolean listsAll) {
         final Fleet fleet = Fleet.of(state);
         final List<HeadroomRow> headroom = state.headroom();
         final List<LossRow> losses = state.worstLosses();
+        final DataSafety safety = DataSafety.of(state, headroom);
         final List<BalancePreview> pools = state.moves().balance().pools().stream()
-                .map(row -> new BalancePreview(state, fleet, row, headroom, losses))
+                .map(row -> new BalancePreview(state, fleet, row, headroom, losses, safety))
                 .toList();
         return Page.of(pools.stream().map(BalancePreview::json).toList(), look -> {
             final Lines lines = new Lines();
@@ -114,10 +125,10 @@ final class BalancePreview {
         }
         lines.add("spread", bound.stream().map(BoundDomain::text).toList());
         if (now != null && afterwards != null && now.allocatedBytes() > 0) {
-            final String before = HeadroomWords.losable(now, false);
-            final String after = HeadroomWords.losable(afterwards, false);
+            final String before = HeadroomWords.losable(now, false, isUnprotected);
+            final String after = HeadroomWords.losable(afterwards, false, isUnprotected);
             lines.add(
-                    "loss",
+                    "rebuild",
                     before.equals(after)
                             ? List.of((isEven ? "" : "now and afterwards ") + after)
                             : List.of("now " + before, "afterwards " + after));

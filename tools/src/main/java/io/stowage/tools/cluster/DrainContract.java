@@ -229,6 +229,6 @@ final class DrainContract {
                 HeadroomWords.ways(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
         return ways.isEmpty()
                 ? "not all of a lost chunk could be rebuilt"
-                : "you can lose " + ways + ", and all can be rebuilt";
+                : "free space suffices to rebuild " + ways + HeadroomWords.inTurn(row.losableChunks());
     }
 }

@@ -1,9 +1,12 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.server.health.DataSafety;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Confirmation;
@@ -12,6 +15,7 @@ import io.stowage.tools.output.Page;
 import io.stowage.tools.output.Text;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,19 +30,40 @@ public final class EmCommand extends Group {
     /** Made by picocli. */
     public EmCommand() {}
 
-    private static Listing<EmRow> listing(final List<EmRow> rows, final long nowMs) {
+    /** Empty below feature level 4. */
+    private static Map<Integer, SpreadReporterRow> spreadReports(final BlockingQueries operator) {
+        return DataSafety.reporters(operator).stream()
+                .collect(Collectors.toMap(SpreadReporterRow::em, report -> report));
+    }
+
+    private static Map<String, @Nullable Object> json(final EmRow row, final @Nullable SpreadReporterRow report) {
+        final Map<String, @Nullable Object> json = Rows.em(row);
+        json.put("spreadReport", report == null ? null : report.state());
+        json.put("spreadReportAgeMs", report == null || report.ageMs() < 0 ? null : report.ageMs());
+        return json;
+    }
+
+    static Listing<EmRow> listing(final BlockingQueries state, final List<EmRow> rows) {
+        final Map<Integer, SpreadReporterRow> reports = spreadReports(state);
+        final long nowMs = state.status().timeMs();
         return new Listing<>(
                 rows,
-                Rows::em,
+                row -> json(row, reports.get(row.em())),
                 List.of(
                         Column.figure("EM", EmRow::em),
                         Column.size("RESERVED", EmRow::pendingBytes),
                         Column.size("REPORTED", EmRow::reportedBytes),
-                        Column.count("ROWS", EmRow::rows).minor(1),
-                        Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(2),
+                        Column.count("ROWS", EmRow::rows).minor(2),
+                        Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(3),
                         Column.figure("OPEN VERSIONS", EmRow::versions),
-                        Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(3),
-                        Column.ago("HEARD", EmRow::lastSeenMs, nowMs)),
+                        Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(4),
+                        Column.ago("HEARD", EmRow::lastSeenMs, nowMs),
+                        Column.<EmRow>word(
+                                        "SPREAD REPORT",
+                                        row -> reports.containsKey(row.em())
+                                                ? reports.get(row.em()).state()
+                                                : "-")
+                                .minor(1)),
                 "no extent managers yet; 'stowage alloc' acts as one");
     }
 
@@ -47,7 +72,7 @@ public final class EmCommand extends Group {
     static final class ListEms extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
-            return EmCommand.listing(operator.ems(), operator.status().timeMs());
+            return EmCommand.listing(operator, operator.ems());
         }
     }
 
@@ -65,12 +90,13 @@ public final class EmCommand extends Group {
                     .orElseThrow(() -> new ToolException("no extent manager " + em + "; 'stowage em list' shows all"));
             final long nowMs = operator.status().timeMs();
             final List<ReservationRow> reservations = operator.reservations(em);
-            final Map<String, @Nullable Object> json = Rows.em(found);
+            final Listing<EmRow> listing = listing(operator, List.of(found));
+            final Map<String, @Nullable Object> json = listing.member().apply(found);
             json.put(
                     "reservations", reservations.stream().map(Rows::reservation).toList());
             return Page.of(
                     json,
-                    look -> listing(List.of(found), nowMs).text(look) + "\n\n"
+                    look -> listing.text(look) + "\n\n"
                             + reservations(reservations, nowMs).text(look));
         }
     }

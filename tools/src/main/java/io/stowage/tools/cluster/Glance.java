@@ -16,13 +16,15 @@ import io.stowage.server.health.Missing;
 import io.stowage.server.health.MoveWords;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolRoom;
+import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.ServerDisk;
-import io.stowage.server.health.WorstLoss;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,17 +60,16 @@ public final class Glance {
         return withFleet.fleet();
     }
 
-    /** Of each tier of each pool: what new data may take, and what may be lost. */
+    /** Of each tier of each pool: what new data may take, what the data survives, and what the free space could rebuild. */
     public List<Map<String, @Nullable Object>> pools() {
         return seen.headroom().stream().map(this::pool).toList();
     }
 
     private Map<String, @Nullable Object> pool(final HeadroomRow row) {
         final Fill fill = Fill.of(row, seen.fleet());
-        final boolean isMore = seen.status().lost() + seen.status().disconnected() > 0;
         final boolean isRefusing =
                 ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
-        final WorstLoss worst = seen.worstLoss(row);
+        final Optional<PoolSafety> safety = seen.safety().pool(row.pool(), row.tier());
         final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
         if (isRefusing) {
             room.addFirst(Status.REFUSING);
@@ -92,7 +93,11 @@ public final class Glance {
                 "losable",
                 HeadroomWords.losableWays(row),
                 "loss",
-                worst == null ? List.of() : HeadroomWords.loss(row, worst, isMore));
+                HeadroomWords.rebuild(row, seen),
+                "survives",
+                safety.map(SurvivalWords::brief).orElse(""),
+                "survival",
+                safety.map(SafetyJson::pool).orElse(null));
     }
 
     /** Missing segments whose extents may lose no other one. */
@@ -100,7 +105,7 @@ public final class Glance {
         return seen.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
     }
 
-    /** The rebuild, the drains and balance, as far as they have work. */
+    /** The rebuild, the drains, spread repair and balance, as far as they have work. */
     public List<Map<String, @Nullable Object>> moves() {
         final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
         if (Missing.of(seen).segments() > 0) {
@@ -129,6 +134,17 @@ public final class Glance {
                     movedBytes + drain.leftBytes() == 0 ? "" : MoveWords.progress(movedBytes, drain.leftBytes()),
                     drain.lack().orElse("")));
         }
+        seen.safety().pools().stream()
+                .filter(pool -> pool.poorlySpread() > 0)
+                .map(PoolSafety::row)
+                .forEach(row -> moves.add(move(
+                        "Spread repair"
+                                + (seen.safety().pools().size() > 1 ? " of " + seen.place(row.pool(), row.tier()) : ""),
+                        "",
+                        0,
+                        0,
+                        SurvivalWords.progress(row),
+                        SurvivalWords.repair(row.repair()))));
         seen.moves().pools().stream()
                 .filter(row -> row.state() != BalanceState.EVEN)
                 .forEach(row -> moves.add(balance(row)));

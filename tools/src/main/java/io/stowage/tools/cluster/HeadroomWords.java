@@ -3,6 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolRoom;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.output.Text;
@@ -11,40 +12,44 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a pool could lose, and what it still takes, in words. */
+/** What the free space of a pool could rebuild, and what it still takes, in words. None of this says what the data survives. */
 final class HeadroomWords {
     private static final String INDENT = "          ";
 
     private HeadroomWords() {}
 
-    /**
-     * Two lines or three, under the heads of the status; with the pool and tier where there are several.
+    /** The lines of the status on one tier of a pool, without their head.
      *
-     * @param loss        the worst one; null: the server is too old to tell.
-     * @param isOneOfMany whether there are other pools or tiers.
-     * @param isMore      whether something is lost or silent already.
+     * @param loss          the worst one; null: the server is too old to tell.
+     * @param isMore        whether something is lost or silent already.
+     * @param isUnprotected whether some extent there survives no failure.
      */
     static List<String> of(
-            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isOneOfMany, final boolean isMore) {
-        final List<String> lines = new ArrayList<>();
-        final String head = "loss      " + (isOneOfMany ? "pool " + row.name() + ", " + row.tier() + ": " : "");
-        if (loss == null) {
-            return List.of(head + losable(row, isMore), INDENT + kept(row));
-        }
-        loss(row, loss, isMore).forEach(words -> lines.add((lines.isEmpty() ? head : INDENT) + words));
-        lines.add(INDENT + PoolRoom.taken(row));
+            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
+        final List<String> lines = new ArrayList<>(rebuild(row, loss, isMore, isUnprotected));
+        lines.add(loss == null ? kept(row) : PoolRoom.taken(row));
         return lines;
     }
 
-    /** What may be lost, and what would become of the worst loss where not all of it can be rebuilt. */
-    static List<String> loss(final HeadroomRow row, final WorstLoss loss, final boolean isMore) {
+    /** What the free space could rebuild, and what would become of the worst loss where not all of it can be rebuilt. */
+    static List<String> rebuild(final HeadroomRow row, final Observation seen) {
+        return rebuild(
+                row,
+                seen.worstLoss(row),
+                seen.hasUnreachableChunks(),
+                seen.safety().isUnprotected(row));
+    }
+
+    private static List<String> rebuild(
+            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
         if (row.allocatedBytes() == 0) {
             return List.of("nothing is stored yet");
         }
-        if (loss.isWhole() || row.chunks() < 2) {
-            return List.of(losable(row, isMore));
+        final String losable = losable(row, isMore, isUnprotected);
+        if (loss == null || loss.isWhole() || row.chunks() < 2) {
+            return List.of(losable);
         }
-        return PoolRoom.isLosable(row) ? List.of(losable(row, isMore), loss.text(isMore)) : List.of(loss.text(isMore));
+        return PoolRoom.isLosable(row) ? List.of(losable, loss.text(isMore)) : List.of(loss.text(isMore));
     }
 
     /** How many extents fit, and what room of a host has no partners. */
@@ -70,20 +75,27 @@ final class HeadroomWords {
         return ways;
     }
 
-    static String losable(final HeadroomRow row, final boolean isMore) {
+    static String losable(final HeadroomRow row, final boolean isMore, final boolean isUnprotected) {
         final List<String> ways = losableWays(row);
         if (!ways.isEmpty()) {
-            return "you can lose " + (isMore ? ways.getFirst().replaceFirst(" ", " more ") : ways.getFirst())
-                    + join(ways) + (ways.size() == 1 ? "" : ",") + " and all can be rebuilt"
-                    + (row.losableChunks() > 1 ? ", each before the next is lost" : "");
+            return "free space suffices for " + (isMore ? ways.getFirst().replaceFirst(" ", " more ") : ways.getFirst())
+                    + join(ways) + inTurn(row.losableChunks());
         }
         if (row.chunks() == 0) {
             return "no chunk takes segments: nothing that is lost can be rebuilt";
         }
-        return row.chunks() == 1
-                ? "one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere"
-                : "you can lose nothing: without one of the " + Text.count(row.chunks())
-                        + " chunks too few are left for the widest extent, or too little room";
+        if (row.chunks() == 1) {
+            return "one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere";
+        }
+        return isUnprotected
+                ? "free space cannot restore extents that survive no failure"
+                : "not even one chunk could be rebuilt: without one of the " + Text.count(row.chunks())
+                        + " too few are left for the widest extent, or too little free space";
+    }
+
+    /** Keeps a figure above 1 from being read as failures at once. */
+    static String inTurn(final int losableChunks) {
+        return losableChunks > 1 ? ", each rebuilt before the next fails" : "";
     }
 
     /** As in {@code 1 rack, 7 nodes or 9 chunks}; empty where all are 0. */

@@ -2,9 +2,12 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Created;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.output.Confirmation;
 import io.stowage.tools.output.Listing;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,7 +26,8 @@ public final class PoolCommand extends Group {
     static final class ListPools extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
-            return PoolList.of(Fleet.of(operator), operator.headroom());
+            final List<HeadroomRow> headroom = operator.headroom();
+            return PoolList.of(Fleet.of(operator), headroom, DataSafety.of(operator, headroom));
         }
     }
 

@@ -4,8 +4,11 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.Tier;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Listing;
 import java.util.ArrayList;
@@ -19,17 +22,27 @@ import org.jspecify.annotations.Nullable;
 final class PoolList {
     private PoolList() {}
 
-    private record Row(PoolRow pool, Usage usage, Fill capacity, Fill performance) {
+    private record Row(PoolRow pool, Usage usage, Fill capacity, Fill performance, List<PoolSafety> tiers) {
         Map<String, @Nullable Object> json() {
             final Map<String, @Nullable Object> json = Rows.pool(pool);
             usage.addSpace(json);
             json.put("capacityFill", capacity.json());
             json.put("performanceFill", performance.json());
+            json.put("survival", SafetyJson.pools(tiers));
             return json;
+        }
+
+        /** Of the tier that survives least. */
+        String survives() {
+            return tiers.stream()
+                    .filter(tier -> !tier.isEmpty())
+                    .min(PoolSafety.WORST_FIRST)
+                    .map(SurvivalWords::brief)
+                    .orElse("-");
         }
     }
 
-    static Listing<?> of(final Fleet fleet, final List<HeadroomRow> headroom) {
+    static Listing<?> of(final Fleet fleet, final List<HeadroomRow> headroom, final DataSafety safety) {
         final Map<Integer, Usage> usage = Usage.by(fleet.chunks(), ChunkRow::pool);
         final List<Row> rows = fleet.pools().stream()
                 .sorted(Comparator.comparingInt(PoolRow::pool))
@@ -37,7 +50,10 @@ final class PoolList {
                         pool,
                         usage.getOrDefault(pool.pool(), Usage.NONE),
                         Fill.of(headroom, fleet, row -> row.pool() == pool.pool() && row.tier() == Tier.CAPACITY),
-                        Fill.of(headroom, fleet, row -> row.pool() == pool.pool() && row.tier() == Tier.PERFORMANCE)))
+                        Fill.of(headroom, fleet, row -> row.pool() == pool.pool() && row.tier() == Tier.PERFORMANCE),
+                        safety.pools().stream()
+                                .filter(tier -> tier.row().pool() == pool.pool())
+                                .toList()))
                 .toList();
         final List<Column<Row>> columns = new ArrayList<>(List.of(
                 Column.<Row>figure("POOL", row -> row.pool().pool())
@@ -58,6 +74,9 @@ final class PoolList {
                             "PERFORMANCE USABLE", row -> row.performance().usableBytes())
                     .minor(5));
             columns.add(full("PERFORMANCE FULL", Row::performance).minor(2));
+        }
+        if (safety.pools().stream().anyMatch(tier -> !tier.isEmpty())) {
+            columns.add(Column.word("SURVIVES", Row::survives).minor(1));
         }
         return new Listing<>(rows, Row::json, columns, "no storage pools");
     }

@@ -46,7 +46,7 @@ public final class RebalanceCommand extends Group {
     @Command(
             name = "status",
             description =
-                    "Show why balance runs, waits or has stopped, how far it and the drains are, and what was refused.")
+                    "Show why balance runs, waits or has stopped, how far it, spread repair and the drains are, and what was refused.")
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
@@ -72,14 +72,16 @@ public final class RebalanceCommand extends Group {
     }
 
     /** Stops it. */
-    @Command(name = "pause", description = "Begin no more moves for balance. Drains and rebuilds go on.")
+    @Command(
+            name = "pause",
+            description = "Begin no more moves for balance or spread repair. Drains and rebuilds go on.")
     static final class Pause extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
             Steering.require(operator, SUBJECT);
             return tell(
                     operator.command(() -> operator.client().pauseRebalance(true)),
-                    "balance is paused: copies that run will end; drains and rebuilds go on",
+                    "balance is paused, and so is spread repair: copies that run will end; drains and rebuilds go on",
                     "paused",
                     true);
         }
@@ -108,7 +110,7 @@ public final class RebalanceCommand extends Group {
     @Command(
             name = "window",
             description = {
-                "Set the hours and days in which balance may run, or show them. Drains and rebuilds run at any time.",
+                "Set the hours and days in which balance may run, or show them. Drains, rebuilds and spread repair run at any time.",
                 "A window that passes midnight belongs to the day on which it opens. The server keeps a fixed offset from UTC, and does not follow summer time."
             })
     static final class SetWindow extends ActionCommand {

@@ -84,6 +84,12 @@ final class SettingDoubts {
                             "this is how far a chunk may be off its target, not how full it may be: balance will hardly ever run");
                 }
             }
+            case BALANCE_WAITS_FOR_RECOVERY -> {
+                if (value == 0) {
+                    doubts.add(
+                            "balance then competes with rebuilds for disks and network, and may move segments that it has to move again");
+                }
+            }
             case BALANCE_PERIOD_MS -> {
                 if (value < SHORT_PERIOD_MS) {
                     doubts.add(
@@ -102,7 +108,7 @@ final class SettingDoubts {
         if (value == 0) {
             doubts.add(
                     isOfMoves
-                            ? "this stops drains too: no chunk that is being removed is emptied; to stop balance alone: stowage rebalance pause"
+                            ? "this stops drains too: no chunk that is being removed is emptied, and poor spread is not repaired; to keep drains running: stowage rebalance pause"
                             : "this stops rebuilds and drains: no copy begins");
         } else if (isOfMoves) {
             operator.config().stream()

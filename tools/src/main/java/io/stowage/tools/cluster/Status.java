@@ -7,15 +7,19 @@ import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RulesStatus;
+import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Tier;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.ServerDisk;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Page;
+import io.stowage.tools.output.Printable;
 import io.stowage.tools.output.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +62,7 @@ public final class Status extends ListCommand {
                         .sum();
         final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, seen.losses(), rules);
         json.putAll(diagnosis.page());
+        json.putAll(SafetyJson.of(seen.safety()));
         json.put("maintenance", maintained);
         json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
         json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
@@ -112,16 +117,18 @@ public final class Status extends ListCommand {
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
         lines.add("chunks    " + chunks(s, maintained));
-        lines.add("topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
-                + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
-                + (s.topologyStable()
-                        ? ""
-                        : "; changed lately (no fault: only new capabilities of daemons wait for it to settle)"));
+        lines.add(
+                "topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
+                        + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
+                        + (s.topologyStable()
+                                ? ""
+                                : "; changed lately (no fault: balance, spread repair and new capabilities of daemons wait for it to settle)"));
         lines.add("clients   " + Text.count(s.ems(), "extent manager"));
         addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
         if (s.performanceBytes() > 0) {
             addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
         }
+        addSurvival(lines, seen.safety());
         if (fullDisk != null) {
             lines.add(
                     isRefusing
@@ -130,8 +137,13 @@ public final class Status extends ListCommand {
         }
         for (int i = 0; i < headroom.size(); i++) {
             final HeadroomRow row = headroom.get(i);
-            HeadroomWords.of(row, seen.worstLoss(row), headroom.size() > 1, s.lost() + s.disconnected() > 0)
-                    .forEach(lines::add);
+            final List<String> rebuild = HeadroomWords.of(
+                    row,
+                    seen.worstLoss(row),
+                    seen.hasUnreachableChunks(),
+                    seen.safety().isUnprotected(row));
+            lines.add("rebuild   " + label(row.name(), row.tier(), headroom.size()) + rebuild.getFirst());
+            rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(HEAD) + line));
             seen.thinRoom(row)
                     .ifPresent(thin -> lines.add(" ".repeat(HEAD) + "but " + thin.taken() + ": " + thin.why()));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {
@@ -142,12 +154,31 @@ public final class Status extends ListCommand {
             lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "")
                     + BalancePage.progress(row));
         }
+        final StopLock lock = seen.safety().stopLock();
+        if (lock != null) {
+            lines.add("stop lock held by "
+                    + (lock.holder().isEmpty() ? "an unnamed operator" : Printable.of(lock.holder())) + " for another "
+                    + Text.duration(lock.leftMs()) + "; keeps " + Text.count(lock.nodes(), "node") + " in maintenance");
+        }
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));
         lines.add("rules     " + rules(rules));
         return lines.stream()
                 .map(line -> Text.wrap(line.substring(0, HEAD), line.substring(HEAD), WIDTH))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static void addSurvival(final List<String> lines, final DataSafety safety) {
+        safety.pools().stream()
+                .filter(pool -> !pool.isEmpty())
+                .forEach(pool -> lines.add("survives  "
+                        + label(pool.name(), pool.row().tier(), safety.pools().size())
+                        + SurvivalWords.statement(pool)));
+    }
+
+    /** Names the tier of a pool where the cluster has several. */
+    static String label(final String pool, final Tier tier, final int count) {
+        return count > 1 ? "pool " + pool + ", " + tier + ": " : "";
     }
 
     /** Of what is amiss, only what there is. */

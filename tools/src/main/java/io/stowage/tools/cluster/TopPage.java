@@ -6,10 +6,13 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.output.Column;
 import io.stowage.tools.output.Look;
 import io.stowage.tools.output.Table;
@@ -52,6 +55,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
         json.put("allocatedPerSecond", rates.allocated());
         json.put("missing", recovery.known().segments());
         json.put("fill", fill().json());
+        json.putAll(SafetyJson.of(seen.safety()));
         json.put("repositions", seen.steering().repositions());
         json.put(
                 "worstNodes",
@@ -72,6 +76,10 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
         if (diagnosis.findings().size() > FINDINGS) {
             lines.add("          and " + (diagnosis.findings().size() - FINDINGS) + " more: stowage health");
         }
+        seen.safety().pools().stream()
+                .filter(pool -> !pool.isEmpty())
+                .min(PoolSafety.WORST_FIRST)
+                .ifPresent(pool -> addSafety(lines, pool, look));
         // The last line is the cursor's.
         final int rows = Math.max(2 * LEAST_ROWS, height - 1 - lines.size() - AROUND_TABLES);
         final int hostRows = Math.max(LEAST_ROWS, Math.min(rows / 3, hosts().size()));
@@ -108,6 +116,18 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
                                 + "/s of log",
                         look),
                 cut("recovery  " + recovery.brief(), look));
+    }
+
+    /** The screen has space for one pool: the one that survives least. */
+    private void addSafety(final List<String> lines, final PoolSafety pool, final Look look) {
+        final Tier tier = pool.row().tier();
+        final String label =
+                Status.label(pool.name(), tier, seen.safety().pools().size());
+        lines.add(cut("survives  " + label + SurvivalWords.statement(pool), look));
+        seen.headroom().stream()
+                .filter(row -> row.pool() == pool.row().pool() && row.tier() == tier)
+                .forEach(row -> lines.add(cut(
+                        "rebuild   " + label + HeadroomWords.rebuild(row, seen).getFirst(), look)));
     }
 
     /** Of all pools and both tiers. */

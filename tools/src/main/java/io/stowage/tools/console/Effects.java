@@ -25,6 +25,9 @@ final class Effects {
             case EM_SILENT ->
                 "It is the program that knows where its data stands: without it no lost copy is made again, and no drain of its data ends.";
             case REMOVAL_STUCK -> "The drain does not end, and the disks cannot be pulled: they still hold data.";
+            case SPREAD_POOR ->
+                "Until they are moved, these extents may survive fewer failures than the topology allows.";
+            case SPREAD_UNKNOWN -> "The data may survive fewer failures than it should, and Stowage would not notice.";
             case POOL_NEARLY_FULL -> "Requests are still granted; once the pool is full, new data is refused.";
             case POOL_FULL -> "New data is refused, or will be soon.";
             case BALANCE_STUCK -> "The chunks stay unevenly full, so the fullest run out of room before the pool does.";

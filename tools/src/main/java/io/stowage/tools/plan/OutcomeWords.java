@@ -103,6 +103,14 @@ final class OutcomeWords {
         if (pool.days() != null) {
             paragraphs.put("room", lasts(pool));
         }
+        final String survives = PoolWords.survives(pool.before());
+        if (!survives.isEmpty()) {
+            paragraphs.put("survives", "today: " + survives);
+        }
+        paragraphs.put(
+                "assumed",
+                PoolWords.assumedSpread(pool.before().room(), words)
+                        + " today, and over those in service afterwards; moves that only improve the spread are not counted");
         lines.add("");
         paragraphs.forEach((label, text) -> lines.add(Text.wrap("  " + padded(label, 10), text, width)));
         return lines;
@@ -125,7 +133,7 @@ final class OutcomeWords {
         if (redundancy != null) {
             rows.put("  before redundancy", one -> Text.bytes(redundancy.netBytes(Forecast.newBytes(one, redundancy))));
         }
-        rows.put("can rebuild the loss of", this::losable);
+        rows.put("free space to rebuild", this::losable);
         final PoolFigures after = pool.after();
         final int column = 3
                 + rows.values().stream()
@@ -149,6 +157,9 @@ final class OutcomeWords {
         }
         if (pool.worst().widest() == 1) {
             return "no second copy";
+        }
+        if (pool.isUnprotected()) {
+            return "nothing: some data has no spare copy";
         }
         final List<String> ways = PoolWords.losable(pool.room(), words);
         if (!ways.isEmpty()) {
@@ -219,7 +230,7 @@ final class OutcomeWords {
     String lost(final LossRisk risk) {
         final String most = "up to " + amount(risk.mostLostBytes(), risk);
         return switch (risk.verdict()) {
-            case NONE -> "no data for good, as its copies are on different " + words.node() + 's';
+            case NONE -> "no data for good if all its copies exist and are on different " + words.node() + 's';
             case NONE_IF_SPREAD_OVER_RACKS ->
                 "no data for good if its copies are spread evenly over the racks; else " + most;
             case NONE_IF_SPREAD_OVER_ZONES ->

@@ -6,6 +6,8 @@ import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.tools.cluster.SafetyJson;
 import io.stowage.tools.inventory.Redundancy;
 import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Json;
@@ -15,11 +17,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a tier of a pool stands: how full it is, what it still takes, and what it could lose.
+ * How a tier of a pool stands: how full it is, what it still takes, and what its free space could rebuild.
  *
  * @param diskCount  chunks with capacity there, also those that take nothing.
  * @param fullestPpm fill of its fullest chunk, parts per million.
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param worst      the loss that would be hardest to rebuild.
  * @param worstName  of a chunk in that loss; empty: nothing is stored.
  * @param areNodesApart whether each copy needs a node of its own; else a disk is enough.
+ * @param reported   what its data survives; null for an inventory, and after a change.
  */
 record PoolFigures(
         HeadroomRow room,
@@ -36,7 +40,8 @@ record PoolFigures(
         long emptiestPpm,
         LossRow worst,
         String worstName,
-        boolean areNodesApart) {
+        boolean areNodesApart,
+        @Nullable PoolSafety reported) {
     private static final double MILLION = 1e6;
 
     /** Of each tier of each pool that has capacity, as the sandbox stands now. */
@@ -51,7 +56,11 @@ record PoolFigures(
         final boolean areNodesApart = MinSpread.isNode(queries.config());
         final List<PoolFigures> pools = new ArrayList<>();
         for (int i = 0; i < rooms.size(); i++) {
-            final HeadroomRow room = rooms.get(i);
+            final PoolSafety reported = sandbox.reported().pools().stream()
+                    .filter(sameAs(rooms.get(i)))
+                    .findFirst()
+                    .orElse(null);
+            final HeadroomRow room = reported == null ? rooms.get(i) : reported.limit(rooms.get(i));
             final List<SpaceRow> rows =
                     Objects.requireNonNull(rowsByPoolAndTier.get(List.<Object>of(room.pool(), room.tier())));
             final SpaceRow row = Collections.max(rows, Comparator.comparingLong(PoolFigures::ppm));
@@ -64,7 +73,8 @@ record PoolFigures(
                     rows.stream().mapToLong(PoolFigures::ppm).min().orElseThrow(),
                     worst,
                     name(sandbox, fleet, worst.chunk()),
-                    areNodesApart));
+                    areNodesApart,
+                    reported));
         }
         return pools;
     }
@@ -77,6 +87,21 @@ record PoolFigures(
     /** As in {@code node} or {@code disk}. */
     String place(final Vocabulary words) {
         return areNodesApart ? words.node() : words.disk();
+    }
+
+    /** Pools have other ids in a copy. */
+    private static Predicate<PoolSafety> sameAs(final HeadroomRow room) {
+        return pool -> pool.name().equals(room.name()) && pool.row().tier() == room.tier();
+    }
+
+    /** Whether a current report counts an extent that survives no failure. */
+    boolean isUnprotected() {
+        return reported != null && reported.isUnprotected();
+    }
+
+    /** Whether current reports count extents that lack a copy or could be spread better, against what a plan assumes. */
+    boolean contradictsAssumption() {
+        return reported != null && reported.poorlySpread() + reported.row().degraded() > 0;
     }
 
     /** Its figures in a list of another sandbox; null where it has no capacity there. */
@@ -134,6 +159,18 @@ record PoolFigures(
                         room.losableRacks(),
                         "zones",
                         room.losableZones()),
+                "assumedSpread",
+                Json.object(
+                        "nodes",
+                        room.nodes(),
+                        "racks",
+                        room.racks(),
+                        "zones",
+                        room.zones(),
+                        "contradicted",
+                        contradictsAssumption()),
+                "survival",
+                reported == null ? null : SafetyJson.pool(reported),
                 "worstLoss",
                 Json.object(
                         "domain", worst.domain(),

@@ -3,6 +3,8 @@ package io.stowage.tools.plan;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.inventory.Redundancy;
 import io.stowage.tools.inventory.Vocabulary;
 import io.stowage.tools.output.Text;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PoolWords {
     private PoolWords() {}
 
-    /** A heading, and a paragraph each on fill, new data and losses. */
+    /** A heading, and a paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
     static List<String> of(final PoolFigures pool, final Understood understood, final int width) {
         final Vocabulary words = understood.words();
         final HeadroomRow room = pool.room();
@@ -27,8 +29,13 @@ final class PoolWords {
                                 : ", " + Text.count(room.chunks()) + " of them in service")
                         + " on " + words.nodes(room.nodes()),
                 Text.wrap("    fill      ", fill(pool, words), width),
-                Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width),
-                Text.wrap("    loss      ", loss(pool, words), width)));
+                Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width)));
+        final String survives = survives(pool);
+        if (!survives.isEmpty()) {
+            lines.add(Text.wrap("    survives  ", survives, width));
+        }
+        lines.add(Text.wrap("    rebuild   ", rebuild(pool, words), width));
+        lines.add(Text.wrap("    assumed   ", assumedSpread(room, words), width));
         final Undersized undersized = understood.undersized(room.name());
         if (undersized != null) {
             lines.add(1, Text.wrap("    copies    ", undersized.sentence(words), width));
@@ -67,7 +74,24 @@ final class PoolWords {
                         : "; " + Text.bytes(room.keptBytes()) + " more are kept free for a rebuild");
     }
 
-    private static String loss(final PoolFigures pool, final Vocabulary words) {
+    /** Only spread reports show this; empty where there is no data. */
+    static String survives(final PoolFigures pool) {
+        final PoolSafety reported = pool.reported();
+        if (reported != null) {
+            return SurvivalWords.statement(reported);
+        }
+        return pool.room().allocatedBytes() == 0 ? "" : "not known: an inventory does not show where the copies are";
+    }
+
+    /** As in {@code copies are spread as evenly as possible over 9 hosts in 3 racks}. */
+    static String assumedSpread(final HeadroomRow room, final Vocabulary words) {
+        return "copies are spread as evenly as possible over "
+                + (room.nodes() == 1 ? words.disks(room.chunks()) + " on " : "") + words.nodes(room.nodes())
+                + (room.racks() > 1 ? " in " + Text.count(room.racks(), "rack") : "")
+                + (room.zones() > 1 ? " and " + Text.count(room.zones(), "zone") : "");
+    }
+
+    private static String rebuild(final PoolFigures pool, final Vocabulary words) {
         final HeadroomRow room = pool.room();
         final LossRow worst = pool.worst();
         if (room.allocatedBytes() == 0) {
@@ -76,10 +100,13 @@ final class PoolWords {
         if (worst.widest() == 1) {
             return "data has no second copy: what a lost " + words.disk() + " held cannot be rebuilt";
         }
+        if (pool.isUnprotected()) {
+            return "free space cannot restore extents that survive no failure";
+        }
         final List<String> ways = losable(room, words);
         if (!ways.isEmpty()) {
-            return "there is room to rebuild " + String.join(", or ", ways)
-                    + (room.losableChunks() > 1 ? ", each before the next is lost" : "")
+            return "free space suffices for " + String.join(", or ", ways)
+                    + (room.losableChunks() > 1 ? ", each rebuilt before the next fails" : "")
                     + (worst.widest() == 0
                             ? "; on how many " + words.node() + "s the data must stay spread is not known"
                             : "");
@@ -105,7 +132,7 @@ final class PoolWords {
         return ", and " + Text.count(pool.places()) + (pool.places() == 1 ? " is" : " are") + " in service";
     }
 
-    /** Each of them could be lost and rebuilt. */
+    /** The free space suffices to rebuild any one of these. */
     static List<String> losable(final HeadroomRow room, final Vocabulary words) {
         final List<String> ways = new ArrayList<>();
         add(ways, room.losableZones(), "zone");

@@ -9,6 +9,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.DataSafety;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Sandbox implements AutoCloseable {
     private final BlockingQueries queries = BlockingQueries.over(this::ask);
     private final Map<Integer, String> diskNames = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private DataSafety reported = DataSafety.NONE;
 
     /** Takes over an engine that has a state. */
     Sandbox(final LocalEngine local) {
@@ -74,6 +76,15 @@ final class Sandbox implements AutoCloseable {
     /** Sentences on how it differs from what it was made of; whoever fills it adds them. */
     List<String> notes() {
         return notes;
+    }
+
+    /** What the spread reports of the original cluster show; nothing for an inventory or a changed copy. */
+    DataSafety reported() {
+        return reported;
+    }
+
+    void reported(final DataSafety safety) {
+        reported = safety;
     }
 
     private DirectBuffer ask(final MutableDirectBuffer frame, final int length) {

@@ -20,6 +20,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.journal.JournalDirectory;
@@ -95,6 +96,7 @@ final class StateCopy {
         }
         final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
         noteLevel(engine.level(), sandbox.notes());
+        sandbox.reported(DataSafety.of(sandbox.queries()));
         for (int level = engine.level() + 1; level <= RulesLevel.NEWEST; level++) {
             sandbox.local().raiseLevel(level);
         }
@@ -109,6 +111,7 @@ final class StateCopy {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
         final List<HeadroomRow> rooms = copy.tellsWidths() ? server.headroom() : List.of();
         final Sandbox sandbox = copy.build(0);
+        sandbox.reported(DataSafety.of(server));
         copy.note(sandbox.notes());
         copy.noteOtherRoom(rooms, sandbox);
         return sandbox;

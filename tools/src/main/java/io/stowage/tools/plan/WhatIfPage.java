@@ -97,6 +97,11 @@ record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         if (risk != null && !losesData) {
             sentences.add("You lose " + words.lost(risk) + '.');
         }
+        forecast.pools().stream()
+                .filter(pool -> pool.moves().risk() != null && pool.before().contradictsAssumption())
+                .forEach(pool -> sentences.add("But extents" + in(pool)
+                        + " are degraded or poorly spread today, so you may lose more. What they survive: "
+                        + PoolWords.survives(pool.before()) + '.'));
         if (forecast.isFeasible()) {
             warn(words, sentences);
         } else if (forecast.growth() != null) {

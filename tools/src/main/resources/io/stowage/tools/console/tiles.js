@@ -1,4 +1,4 @@
-// Room, loss and moves, in the words of 'status', 'recover status' and 'rebalance status'.
+// Free space, survival, rebuild headroom and moves, in the words of 'status', 'recover status' and 'rebalance status'.
 import {html, nothing} from './lit-html.js';
 import {bar, bytes, capital, count, unbroken} from './parts.js';
 
@@ -17,6 +17,10 @@ const room = ({newBytes, fill, room}) => html`
   <p class="big">${newBytes ? html`${bytes(newBytes)} <small>with all replicas</small>` : 'Nothing'}</p>
   ${bar([['used', fill.usedBytes]], fill.usableBytes)}${words(room)}`;
 
+const survives = ({survives: brief, survival}) => survival && html`
+  <p class="big">${capital(brief)}</p>
+  ${survival.text ? html`<p class=${survival.unreadable || survival.dependOnOne.chunks || survival.movesWaiting || survival.movesRefused ? 'failed' : 'dim'}>${unbroken(capital(survival.text))}</p>` : nothing}`;
+
 const loss = ({holdsData, losable, loss}) => html`
   <p class="big">${!holdsData ? 'No data yet' : losable.length ? losable[0] : 'Nothing'}
     ${holdsData && /^(?!1 )\d/.test(losable[0]) ? html`<small>one after the other</small>` : nothing}</p>${words(loss)}`;
@@ -34,9 +38,10 @@ function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
 export const tiles = ({pools, atRisk, moves}, findings) => html`
   <div class="tiles">
     ${tile('room', 'New data may take', ofPools(pools, room))}
-    ${tile('loss', 'Room to rebuild the loss of', html`
+    ${tile('survives', 'Failures survived at once', ofPools(pools, survives))}
+    ${tile('loss', 'Free space to rebuild', html`
       ${ofPools(pools, loss)}
       ${findings.some(({code}) => code === 'EM_SILENT') ? html`<p class="failed">Nothing of a silent extent manager is rebuilt, whatever the room.</p>` : nothing}
       ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents that may lose no other one: one more failure may lose data.</p>` : nothing}`)}
-    ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain or balance has work.</p>`)}
+    ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain, spread repair or balance has work.</p>`)}
   </div>`;

@@ -31,7 +31,7 @@ export function tryOut(asked) {
 
 function losable({losable: {zones, racks, nodes, disks}}) {
   const [number, what] = [[zones, 'zone'], [racks, 'rack'], [nodes, 'node'], [disks, 'disk']].find(([each]) => each) ?? [];
-  return number ? `could rebuild ${count(number, what)}` : 'could not rebuild a whole disk';
+  return number ? `free space to rebuild ${count(number, what)}` : 'could not rebuild a whole disk';
 }
 
 const stand = (when, figures, whole) => html`
@@ -64,12 +64,13 @@ function pool(each, isOneOfMany) {
 
 function outcome({asked, answer: {whatIf, understood}}) {
   const options = asked.map(([name, words]) => `--${name} ${quoted(words)}`).join(' ') || '--balance';
-  const isSafe = whatIf.feasible && whatIf.pools.every(each => each.loss?.lostForGood !== 'POSSIBLE');
+  const isSafe = whatIf.feasible && whatIf.pools.every(each => !each.loss || (each.loss.lostForGood !== 'POSSIBLE' && !each.before.assumedSpread.contradicted));
   return html`
     <p class="outcome ${isSafe ? 'ok' : 'error'}">${unbroken(whatIf.verdict)}</p>
     <ul class="notes dim">${[...whatIf.changes, ...understood.notes].map(each => html`<li>${capital(each)}</li>`)}</ul>
     ${whatIf.pools.map(each => pool(each, whatIf.pools.length > 1))}
     <ul class="legend">${key('used', 'data')}${key('free', 'new data may take')}${key('', 'reserve, or out of use')}</ul>
+    <p class="dim">The plan assumes that copies are spread as evenly as possible over nodes, racks and zones.</p>
     <p class="dim">In full: ${command(`stowage plan ${options}`)}</p>`;
 }
 

@@ -19,6 +19,7 @@ import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
 import io.stowage.sim.scenario.EngineTarget;
 import io.stowage.sim.scenario.ScenarioRunner;
+import io.stowage.tools.Cli;
 import io.stowage.tools.output.Look;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** An engine is brought into every state of a chunk, its node and its extent manager: only the good ones end in OK. */
 class AllStatesTest {
@@ -292,6 +294,11 @@ class AllStatesTest {
                 run("{'command':'removeChunk','chunk':1}");
             }
             return this;
+        }
+
+        /** The reply to a line. */
+        JsonNode reply(final String line) {
+            return Cli.parse(runner.runLine(line.replace('\'', '"')));
         }
 
         void keepAlive(final int chunk, final long total, final boolean warning) {

@@ -22,6 +22,7 @@ import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.server.health.Concern;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Finding;
@@ -81,6 +82,7 @@ class DiagnosisTest {
                     List.of(),
                     List.of(),
                     Moves.NONE,
+                    DataSafety.NONE,
                     List.of(),
                     fleet));
         }
@@ -160,7 +162,7 @@ class DiagnosisTest {
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false)).isEqualTo("""
                 WARN REBUILD_IMPOSSIBLE: pool default, CAPACITY, could not rebuild all that may be lost
                     pool 1 (default, CAPACITY): if chunk 1 is lost, about 25 % of it can be rebuilt; 3 TiB more on other nodes makes it all
-                    -> add chunks on further nodes, or free space; 'stowage status' shows what can be lost""");
+                    -> add chunks on further nodes, or free space; 'stowage status' shows what the free space suffices for""");
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an operator reads of what a pool can lose, and of what it still takes. */
+/** What an operator reads of what a pool could rebuild, and of what it still takes. */
 class HeadroomWordsTest {
     private static final long GIB = 1L << 30;
     private static final int NODES = 4;
@@ -93,16 +93,14 @@ class HeadroomWordsTest {
     }
 
     private List<String> words(final LossRow loss, final boolean isMore) {
-        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes), true), false, isMore).stream()
-                .map(line -> line.substring(10))
-                .toList();
+        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes), true), isMore, false);
     }
 
     @Test
     void shouldSayWhatCanBeLostAndHowFarThePoolMayBeFilled() {
         assertThat(words(loss(500, 500, 0), false))
                 .containsExactly(
-                        "you can lose 1 rack, 1 node or 1 chunk, and all can be rebuilt",
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
                         "new data may still take 1.6 TiB; the rest is left for rebuilds");
     }
 
@@ -129,7 +127,7 @@ class HeadroomWordsTest {
 
         assertThat(words(loss(900, 450, 450, domain), false))
                 .startsWith(
-                        "you can lose 1 rack, 1 node or 1 chunk, and all can be rebuilt",
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
                         "if " + name
                                 + " is lost, about 50 % of it can be rebuilt; 450 GiB more on other nodes makes it all");
     }
@@ -212,9 +210,9 @@ class HeadroomWordsTest {
 
     @Test
     void shouldSayWhatAnOlderServerKeeps() {
-        assertThat(HeadroomWords.of(room(), null, true, false))
+        assertThat(HeadroomWords.of(room(), null, false, false))
                 .containsExactly(
-                        "loss      pool default, CAPACITY: you can lose 1 rack, 1 node or 1 chunk, and all can be rebuilt",
-                        "          kept for a rebuild of the largest chunk: 200 GiB; new data may still take 1.6 TiB");
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
+                        "kept for a rebuild of the largest chunk: 200 GiB; new data may still take 1.6 TiB");
     }
 }

@@ -45,7 +45,8 @@ class MovesTest {
         assertThat(preview())
                 .contains("TOPOLOGY_CHANGING", "to move 600 GiB", "0.0 % to 50.0 % now, 30.0 % afterwards")
                 .contains(
-                        "1 n1:10201 500 GiB 50.0 % 30.0 % 200 GiB - SHARES", "now and afterwards you can lose 2 racks");
+                        "1 n1:10201 500 GiB 50.0 % 30.0 % 200 GiB - SHARES",
+                        "now and afterwards free space suffices for 2 racks");
 
         pass(400);
         site.run(MOVE.formatted(version + 1, "[1,2,3]", 1, true));
@@ -103,7 +104,9 @@ class MovesTest {
         site.keepAlive(1, 4000 * GIB, false);
         holds(100, 2000, 2000, 2000, 1860);
 
-        assertThat(preview()).contains("loss now you can lose 1 rack", "afterwards you can lose nothing");
+        assertThat(preview())
+                .contains(
+                        "rebuild now free space suffices for 1 rack", "afterwards not even one chunk could be rebuilt");
     }
 
     @Test

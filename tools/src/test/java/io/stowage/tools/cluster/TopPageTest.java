@@ -9,6 +9,7 @@ import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Holdings;
@@ -49,6 +50,7 @@ class TopPageTest {
                     List.of(),
                     List.of(),
                     Moves.NONE,
+                    DataSafety.NONE,
                     List.of(),
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),

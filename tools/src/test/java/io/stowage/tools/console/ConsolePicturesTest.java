@@ -61,6 +61,7 @@ class ConsolePicturesTest {
         work(stage, 55);
         browser().awaitText("h1", "All well");
         browser().awaitText(".tiles", "Nothing");
+        browser().awaitText(".tiles", "Any 2 nodes or");
         browser()
                 .run(
                         "document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");

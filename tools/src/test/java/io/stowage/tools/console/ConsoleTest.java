@@ -233,7 +233,11 @@ class ConsoleTest {
                 "Browser.grantPermissions",
                 Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
         assertThat(page.text(".tiles"))
-                .contains("To rebuild: 1,200 segments", "not known before an extent manager begins", "TiB usable");
+                .contains(
+                        "To rebuild: 1,200 segments",
+                        "not known before an extent manager begins",
+                        "TiB usable",
+                        "Not known: no current report from extent manager 7");
 
         choose(page, "Copy: stowage recover status");
         page.awaitText("#said", "Copied");

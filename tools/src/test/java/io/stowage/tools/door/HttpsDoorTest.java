@@ -140,6 +140,16 @@ class HttpsDoorTest {
     }
 
     @Test
+    void shouldServeSpreadAndTheStopLock() {
+        final RawHttps door = connect();
+
+        assertThat(door.get("/v1/spread", operator).json().at("/rows/0/racks").propertyNames())
+                .containsExactly("none", "one", "two", "more");
+        assertThat(door.get("/v1/stopLock", operator).json().get("owner").asLong())
+                .isZero();
+    }
+
+    @Test
     void shouldTellTheResultByItsStatus() {
         final RawHttps door = connect();
 

@@ -12,6 +12,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.DataSafety;
 import io.stowage.tools.Cli;
 import io.stowage.tools.inventory.Disk;
 import io.stowage.tools.inventory.Hints;
@@ -53,7 +54,9 @@ class PlanTest {
                         "new data fills each disk to 95.0 % at most",
                         "Today\n",
                         "9 TiB of 40 TiB, 22.5 %; the fullest disk is disk 1 on d, 30.0 %",
-                        "there is room to rebuild 1 rack, or 1 node, or 1 disk");
+                        "survives  not known: an inventory does not show",
+                        "rebuild   free space suffices for 1 rack, or 1 node, or 1 disk",
+                        "assumed   copies are spread as evenly as possible over 4 nodes in 4 racks");
         final JsonNode pool = Cli.run("plan", "--of", file, "--redundancy", "2+1", "--json")
                 .json()
                 .at("/today/0");
@@ -173,6 +176,7 @@ class PlanTest {
                         .anyMatch(row -> row.widths() == (1 << 3 | 1 << 9));
                 assertThat(copy.queries().moves().balance().pools())
                         .isEqualTo(server.moves().balance().pools());
+                original.reported(DataSafety.of(server));
                 assertThat(PoolFigures.of(copy)).hasSize(4).isEqualTo(PoolFigures.of(original));
             }
         }
@@ -195,7 +199,10 @@ class PlanTest {
             final List<String> lines =
                     PoolWords.of(PoolFigures.of(sandbox).getFirst(), Understood.of("it", sandbox, null), 200);
 
-            assertThat(lines.getLast()).contains("only on a further disk: it takes 3 disks to keep the copies apart");
+            assertThat(String.join("\n", lines))
+                    .contains(
+                            "over 3 disks on 1 node",
+                            "only on a further disk: it takes 3 disks to keep the copies apart");
         }
     }
 

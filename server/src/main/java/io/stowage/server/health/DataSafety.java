@@ -1,0 +1,132 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.Survival;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.SpreadReportState;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.state.RulesLevel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the spread reports of the extent managers show. Every statement about survival is made from this.
+ *
+ * @param pools      each tier of each pool that has capacity or data.
+ * @param unreported extent managers with data and without a current report; none below feature level 4.
+ * @param stopLock   null: it is free.
+ */
+public record DataSafety(
+        List<PoolSafety> pools,
+        List<SpreadReporterRow> unreported,
+        @Nullable StopLock stopLock) {
+    /** Of a cluster without chunks. */
+    public static final DataSafety NONE = new DataSafety(List.of(), List.of(), null);
+
+    private static final int NAMED_MAX = 5;
+
+    /** Reads the state. */
+    public static DataSafety of(final BlockingQueries state) {
+        return of(state, state.headroom());
+    }
+
+    /** The same for a caller that has read the headroom, which is costly. */
+    public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
+        final ClusterStatus status = state.status();
+        final boolean isCounted = isCounted(state);
+        final List<SpreadRow> rows = new ArrayList<>(isCounted ? state.safety().spread() : List.of());
+        for (final HeadroomRow room : headroom) {
+            if (rows.stream().noneMatch(row -> row.pool() == room.pool() && row.tier() == room.tier())) {
+                rows.add(withoutCounts(room));
+            }
+        }
+        final List<SpreadReporterRow> unreported = reporters(state).stream()
+                .filter(em -> em.state() != SpreadReportState.CURRENT && em.state() != SpreadReportState.NO_DATA)
+                .toList();
+        final String whyUnknown = isCounted ? whyUnknown(unreported) : "spread reports need feature level 4";
+        final Fleet names = new Fleet(List.of(), List.of(), state.pools());
+        return new DataSafety(
+                rows.stream()
+                        .map(row -> new PoolSafety(
+                                names.poolName(row.pool()), row, whyUnknown, status.racks(), status.zones()))
+                        .toList(),
+                unreported,
+                isCounted ? state.safety().stopLock().orElse(null) : null);
+    }
+
+    /** All extent managers; none below feature level 4, where none of them can report. */
+    public static List<SpreadReporterRow> reporters(final BlockingQueries state) {
+        return isCounted(state) ? state.safety().reporters() : List.of();
+    }
+
+    /** Empty if that tier of the pool has neither capacity nor data. */
+    public Optional<PoolSafety> pool(final int pool, final Tier tier) {
+        return pools.stream()
+                .filter(each -> each.row().pool() == pool && each.row().tier() == tier)
+                .findFirst();
+    }
+
+    /** Whether a current report counts an extent there that survives no failure. The engine then sets all {@code losable} figures to 0. */
+    public boolean isUnprotected(final HeadroomRow room) {
+        return pool(room.pool(), room.tier()).filter(PoolSafety::isUnprotected).isPresent();
+    }
+
+    private static boolean isCounted(final BlockingQueries state) {
+        return state.rules().level() >= RulesLevel.V0_4;
+    }
+
+    private static SpreadRow withoutCounts(final HeadroomRow room) {
+        final Survival none = new Survival(0, 0, 0, 0);
+        final boolean isEmpty = room.allocatedBytes() == 0;
+        return new SpreadRow(
+                room.pool(),
+                room.tier(),
+                isEmpty,
+                0,
+                none,
+                none,
+                none,
+                none,
+                none,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                BalanceState.EVEN);
+    }
+
+    /** The list is empty if the last report arrived between two queries. */
+    private static String whyUnknown(final List<SpreadReporterRow> unreported) {
+        if (unreported.isEmpty()) {
+            return "a report was outdated a moment ago";
+        }
+        return "no current report from extent manager" + (unreported.size() == 1 ? " " : "s ")
+                + unreported.stream()
+                        .limit(NAMED_MAX)
+                        .map(em -> Integer.toUnsignedString(em.em()) + " (" + why(em) + ')')
+                        .collect(Collectors.joining(", "))
+                + (unreported.size() > NAMED_MAX
+                        ? " and " + Figures.count(unreported.size() - NAMED_MAX) + " more ('stowage em list')"
+                        : "");
+    }
+
+    /** Why the report of an extent manager is not current. */
+    static String why(final SpreadReporterRow em) {
+        return switch (em.state()) {
+            case UNRESPONSIVE -> "unresponsive";
+            case OUTDATED -> em.ageMs() < 0 ? "none sent yet" : "outdated, " + Figures.duration(em.ageMs()) + " old";
+            case NOT_SUPPORTED -> "does not report spread, or too old a version";
+            default -> "for a reason that this version does not know";
+        };
+    }
+}

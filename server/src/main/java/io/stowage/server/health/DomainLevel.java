@@ -1,0 +1,30 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.Survival;
+import java.util.Locale;
+
+/** The levels of failure domains that spread reports count, the smallest first. */
+public enum DomainLevel {
+    CHUNK,
+    NODE,
+    BRICK,
+    RACK,
+    ZONE;
+
+    /** The extents of a pool by how many domains of this level they can lose. */
+    public Survival of(final SpreadRow row) {
+        return switch (this) {
+            case CHUNK -> row.chunks();
+            case NODE -> row.nodes();
+            case BRICK -> row.bricks();
+            case RACK -> row.racks();
+            case ZONE -> row.zones();
+        };
+    }
+
+    /** As in {@code rack}. */
+    public String noun() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,67 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.SpreadReportState;
+import java.util.List;
+
+/** What the spread reports show to be wrong, and which of them are overdue. */
+final class SpreadFindings {
+    private SpreadFindings() {}
+
+    static void add(final List<Finding> findings, final DataSafety safety) {
+        addUnreadable(findings, safety);
+        safety.pools().stream().filter(pool -> pool.poorlySpread() > 0).forEach(pool -> findings.add(poor(pool)));
+        addUnknown(findings, safety);
+    }
+
+    private static void addUnreadable(final List<Finding> findings, final DataSafety safety) {
+        final List<PoolSafety> pools = safety.pools().stream()
+                .filter(pool -> pool.row().unreadable() > 0)
+                .toList();
+        if (!pools.isEmpty()) {
+            final long extents =
+                    pools.stream().mapToLong(pool -> pool.row().unreadable()).sum();
+            findings.add(Finding.of(
+                    HealthCode.DATA_UNREADABLE,
+                    (safety.unreported().isEmpty() ? "" : "at least ") + Figures.count(extents, "extent")
+                            + " cannot be read: too few segments are current and reachable",
+                    pools.stream()
+                            .map(pool -> concern(pool, Figures.count(pool.row().unreadable(), "extent")))
+                            .toList()));
+        }
+    }
+
+    private static Finding poor(final PoolSafety pool) {
+        final SpreadRow row = pool.row();
+        final String dependence = SurvivalWords.dependence(pool);
+        final String remedy = SurvivalWords.remedy(row);
+        final Finding finding = Finding.of(
+                HealthCode.SPREAD_POOR,
+                (row.known() ? "" : "at least ") + Figures.count(pool.poorlySpread(), "extent") + " in pool "
+                        + pool.name() + " (" + row.tier() + " tier) could be spread better; "
+                        + SurvivalWords.repair(row.repair()),
+                List.of(concern(pool, (dependence.isEmpty() ? "" : dependence + "; ") + SurvivalWords.progress(row))));
+        return finding.withHint(
+                (remedy.isEmpty() ? "wait" : remedy) + "; 'stowage rebalance status' shows the progress");
+    }
+
+    /** An extent manager that never reports spread is no finding: an upgrade of Stowage alone must not raise an alert. */
+    private static void addUnknown(final List<Finding> findings, final DataSafety safety) {
+        final List<Concern> ems = safety.unreported().stream()
+                .filter(em -> em.state() != SpreadReportState.NOT_SUPPORTED)
+                .map(em -> new Concern("extent manager", em.em(), "", DataSafety.why(em)))
+                .toList();
+        if (!ems.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.SPREAD_UNKNOWN,
+                    "what the data survives is not known: no current spread report from "
+                            + Figures.count(ems.size(), "extent manager"),
+                    ems));
+        }
+    }
+
+    private static Concern concern(final PoolSafety pool, final String detail) {
+        return new Concern(
+                "pool", pool.row().pool(), pool.name() + ", " + pool.row().tier(), detail);
+    }
+}

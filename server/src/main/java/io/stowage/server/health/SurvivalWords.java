@@ -1,0 +1,145 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.BalanceState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the data of a pool survives, in words: the same in findings, commands and the console. */
+public final class SurvivalWords {
+    /** Reports do not distinguish more failures than these. */
+    private static final int MOST_COUNTED = 3;
+
+    private SurvivalWords() {}
+
+    /** As in {@code any 2 nodes at once; no rack failure: 412 extents depend on one rack (repairing; reported 20 s ago)}. Empty without extents. */
+    public static String statement(final PoolSafety pool) {
+        if (pool.isEmpty()) {
+            return "";
+        }
+        final String badNews = badNews(pool);
+        if (!pool.row().known()) {
+            return "not known: " + pool.whyUnknown()
+                    + (badNews.isEmpty() ? "" : "; by the current reports, " + badNews + remarks(pool));
+        }
+        final List<String> ways = ways(pool);
+        return Stream.of(
+                                ways.isEmpty() ? "" : "any " + either(ways) + " at once",
+                                badNews,
+                                pool.racks() == 1 && !ways.isEmpty() ? "the cluster has only one rack" : "")
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("; "))
+                + remarks(pool);
+    }
+
+    /** For a headline or a table cell, as in {@code 2 nodes or 1 rack}. */
+    public static String brief(final PoolSafety pool) {
+        if (pool.isEmpty()) {
+            return "no data";
+        } else if (pool.isUnprotected()) {
+            return "no failure";
+        }
+        return pool.row().known() ? either(ways(pool)) : "not known";
+    }
+
+    /** As in {@code 9 extents depend on one rack, 225 on one zone}; empty if none does. */
+    public static String dependence(final PoolSafety pool) {
+        final List<String> parts = new ArrayList<>();
+        long below = 0;
+        for (final DomainLevel level : DomainLevel.values()) {
+            final long extents = pool.dependOnOne(level);
+            if (pool.isDistinct(level) && extents > below) {
+                parts.add((parts.isEmpty()
+                                ? Figures.count(extents, "extent") + (extents == 1 ? " depends" : " depend")
+                                : Figures.count(extents))
+                        + " on one " + level.noun());
+                below = extents;
+            }
+        }
+        return String.join(", ", parts);
+    }
+
+    /** Whether poor spread is being repaired, or why not. */
+    public static String repair(final BalanceState state) {
+        return switch (state) {
+            case EVEN -> "no repair is due";
+            case RUNNING -> "repairing";
+            case BLOCKED -> "repair is refused";
+            case PAUSED -> "repair is paused";
+            case TOPOLOGY_CHANGING -> "repair waits for a stable topology";
+            case REPORTS_OWED -> "repair waits for space reports";
+            case NO_SLOTS -> "the settings give repair no slots";
+            default -> "repair waits for a reason that this version does not know";
+        };
+    }
+
+    /** What makes the repair run or finish; empty where nothing is needed. */
+    public static String remedy(final SpreadRow row) {
+        if (row.repair() == BalanceState.BLOCKED || (row.repair() == BalanceState.RUNNING && row.movesRefused() > 0)) {
+            return "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "
+                    + "up to HIGH_WATER_PPM. If they have space, the extent manager's log shows why copies fail";
+        }
+        return row.repair() == BalanceState.TOPOLOGY_CHANGING
+                ? "repair starts once the topology has been unchanged for TOPOLOGY_STABLE_MS; if all changes are made, a shorter value starts it sooner"
+                : MoveWords.remedy(row.repair());
+    }
+
+    /** As in {@code 40 moves done, 12 extents waiting, 3 refused}. */
+    public static String progress(final SpreadRow row) {
+        return Figures.count(row.movesDone(), "move") + " done, " + Figures.count(row.movesWaiting(), "extent")
+                + " waiting, " + Figures.count(row.movesRefused()) + " refused";
+    }
+
+    /** As in {@code 2 nodes} and {@code 1 rack}. Chunks and bricks are named only where their figure differs from that of nodes. */
+    private static List<String> ways(final PoolSafety pool) {
+        final int nodes = pool.survives(DomainLevel.NODE).orElse(0);
+        final List<String> ways = new ArrayList<>();
+        for (final DomainLevel level : DomainLevel.values()) {
+            final int count = pool.survives(level).orElse(0);
+            final boolean isImplied = (level == DomainLevel.CHUNK || level == DomainLevel.BRICK) && count == nodes;
+            if (count > 0 && !isImplied) {
+                ways.add(Figures.count(count, level.noun()));
+            }
+        }
+        return ways;
+    }
+
+    private static String either(final List<String> ways) {
+        return ways.size() < 2
+                ? String.join("", ways)
+                : String.join(", ", ways.subList(0, ways.size() - 1)) + " or " + ways.getLast();
+    }
+
+    private static String badNews(final PoolSafety pool) {
+        final long unreadable = pool.row().unreadable();
+        final String figures = Stream.of(
+                        unreadable == 0 ? "" : Figures.count(unreadable, "extent") + " cannot be read now",
+                        dependence(pool))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        return Stream.of(DomainLevel.values())
+                .filter(level -> pool.isDistinct(level) && level.of(pool.row()).none() > 0)
+                .findFirst()
+                .map(level -> "no " + (level == DomainLevel.CHUNK ? "" : level.noun() + ' ') + "failure: " + figures)
+                .orElse("");
+    }
+
+    private static String remarks(final PoolSafety pool) {
+        final SpreadRow row = pool.row();
+        final List<String> remarks = new ArrayList<>();
+        if (pool.survives(DomainLevel.CHUNK).orElse(0) == MOST_COUNTED) {
+            remarks.add(MOST_COUNTED + " means " + MOST_COUNTED + " or more");
+        }
+        if (row.degraded() > 0) {
+            remarks.add(
+                    Figures.count(row.degraded(), "extent") + " degraded" + (row.rebuilds() > 0 ? ", rebuilding" : ""));
+        }
+        if (pool.poorlySpread() > 0) {
+            remarks.add(repair(row.repair()));
+        }
+        remarks.add("reported " + Figures.duration(row.ageMs()) + " ago");
+        return " (" + String.join("; ", remarks) + ')';
+    }
+}
