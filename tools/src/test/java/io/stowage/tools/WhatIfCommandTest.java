@@ -90,6 +90,27 @@ class WhatIfCommandTest {
     }
 
     @Test
+    void shouldNotCountSpreadReportsAsRefusedWhereChunksFailOnlyInTheFirstHistory() throws IOException {
+        final String failure = cluster()
+                + "{\"command\":\"checkStop\",\"owner\":7,\"durationMs\":1000,\"mode\":\"LOCK\",\"nodes\":[2]}\n{\"tick\":60000,\"step\":5000}\n";
+        final long version = ScenarioJournal.ofToday(directory.resolve("trial"), failure + "{\"command\":\"chunks\"}\n")
+                .lastReply()
+                .get("safetyVersion")
+                .longValue();
+        ScenarioJournal.ofToday(
+                directory.resolve("history"),
+                failure + "{\"command\":\"reportSpread\",\"em\":7,\"safetyVersion\":" + version
+                        + ",\"rows\":[{\"tier\":\"CAPACITY\",\"chunks\":{},\"nodes\":{},\"bricks\":{},\"racks\":{\"none\":4},\"zones\":{}}]}\n{\"expect\":{\"result\":\"OK\"}}\n");
+
+        assertThat(whatIf("--set", "HIGH_WATER_PPM=90%").findValues("refusals"))
+                .hasSize(2)
+                .allMatch(JsonNode::isEmpty);
+        assertThat(whatIf("--set", "CHUNK_SESSION_TIMEOUT_MS=2min").findValues("refusals"))
+                .hasSize(2)
+                .allMatch(JsonNode::isEmpty);
+    }
+
+    @Test
     void shouldBeTheSameHistoryUnderTheSameConfiguration() throws IOException {
         reported(reserve(3, 8, ""), 2, alive(1, 0));
 

@@ -8,6 +8,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.ReportSpaceBeginEncoder;
 import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.SpaceClasses;
@@ -120,6 +121,13 @@ final class Frames {
                     thinBlockBytes);
             at += tier.actingBlockLength();
         }
+        return copy;
+    }
+
+    /** The counts describe the placement of the first history, and its safety version may not exist in the other. The oldest version is accepted, and not relied on. */
+    static DirectBuffer outdatedSpreadReport(final DirectBuffer original) {
+        final UnsafeBuffer copy = copy(original, original.capacity());
+        new ReportSpreadEncoder().wrap(copy, HEADER_LENGTH).safetyVersion(1);
         return copy;
     }
 

@@ -11,6 +11,7 @@ import io.stowage.codecs.RemoveExtentsDecoder;
 import io.stowage.codecs.ReportSpaceBeginDecoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
+import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
@@ -67,6 +68,9 @@ final class Translator {
         final DirectBuffer frame = entry.frame();
         final boolean isWellFormed = CommandShape.check(frame, 0, frame.capacity()) == Reason.NONE;
         final int templateId = isWellFormed ? Engine.templateId(frame, 0, frame.capacity()) : -1;
+        if (haveParted && templateId == ReportSpreadDecoder.TEMPLATE_ID && answers.result() == ResultCode.OK) {
+            return List.of(Frames.outdatedSpreadReport(frame));
+        }
         final boolean tells = switch (templateId) {
             case FreeForAllocationDecoder.TEMPLATE_ID,
                     FreeForRepositionDecoder.TEMPLATE_ID,
