@@ -19,6 +19,7 @@ import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ class DiskWatchTest {
     private static final int FAST = 500;
     private static final short SPARE_LOW = 1;
 
-    private final MoveFixture fixture = new MoveFixture();
+    private MoveFixture fixture = new MoveFixture();
 
     @AfterEach
     void verifyAndClose() {
@@ -190,6 +191,110 @@ class DiskWatchTest {
         assertThat(fixture.pool().state()).isEqualTo(BalanceState.EVEN);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 2, 3, 5", "4, 2, 3, 5", "4, 1, 2, 3", "3, 4, 5, 9"})
+    void shouldEmptyAFailingDiskOfFewNodes(final int nodes, final int disksEach, final int one, final int other) {
+        nodes(nodes, disksEach, 12);
+        fails(1);
+        periods(3);
+
+        assertThat(fixture.targets().getFirst()).isZero();
+        assertThat(moveOff(1, one, other)).hasSize(12).doesNotContain(one, other);
+    }
+
+    @Test
+    void shouldPlanNoMoveWhereEveryOtherNodeHasASibling() {
+        fleet(3, 12);
+        fails(1);
+        periods(3);
+
+        assertThat(fixture.period()).isEmpty();
+        assertThat(fixture.pool().state()).isEqualTo(BalanceState.EVEN);
+    }
+
+    @Test
+    void shouldEmptyAFailingDiskUpToHighWaterOfTheDiskBesideIt() {
+        nodes(3, 2, 60);
+        fixture.setConfig(ConfigKey.HIGH_WATER_PPM, 800_000);
+        fails(1);
+        periods(3);
+
+        assertThat(moveOff(1, 3, 5)).hasSize(20).containsOnly(2);
+        assertThat(moveOff(1, 3, 5)).isEmpty();
+    }
+
+    @Test
+    void shouldEmptyAFailingDiskOntoAWornOneIfNoOtherWillDo() {
+        nodes(3, 2, 12);
+        fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 1_000_000);
+        fails(1);
+        tell(2, disk -> disk.diskWearPercent((short) 100));
+        periods(3);
+
+        assertThat(moveOff(1, 3, 5)).hasSize(12).containsOnly(2);
+    }
+
+    @Test
+    void shouldEmptyAFailingDiskWhileADeadNodeCannotBeRebuilt() {
+        nodes(3, 2, 40);
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
+        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
+        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
+        for (int period = 0; period < 5; period++) {
+            fails(1);
+            IntStream.of(2, 3, 4).forEach(chunk -> takes(chunk, FAST));
+            periods(1);
+        }
+
+        assertThat(fixture.targets()).startsWith(0.0).endsWith(0.0, 0.0);
+    }
+
+    @Test
+    void shouldEmptyFailingDisksInTurnAndFillNoAilingOne() {
+        fleet(9, 10);
+        takes(1, 100 * FAST);
+        periods(60);
+        fails(2);
+        tell(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
+        tell(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW).diskMediaErrors(9));
+        tell(4, disk -> disk.diskKelvin(300));
+        tell(4, disk -> disk.diskKelvin(300).diskMediaErrors(9));
+        periods(3);
+        assertThat(scores()).isEqualTo(Map.of(1, 0, 2, 0, 3, 0, 4, 50));
+
+        for (final int worst : new int[] {3, 2, 1}) {
+            assertThat(IntStream.of(1, 2, 3)
+                            .filter(chunk -> fixture.targets().get(chunk - 1) < fixture.held.get(chunk)))
+                    .containsExactly(worst);
+            assertThat(moveOff(worst)).hasSize(10).doesNotContain(1, 2, 3, 4);
+        }
+    }
+
+    @Test
+    void shouldNotLetADiskWhoseSegmentsCannotMoveHoldUpTheNext() {
+        fleet(5, 4);
+        fails(1);
+        fails(2);
+        periods(3);
+        assertThat(fixture.targets().get(1)).isEqualTo(4);
+
+        assertThat(moveOff(1, 3, 4, 5)).isEmpty();
+
+        assertThat(moveOff(2, 1, 3)).hasSize(4);
+    }
+
+    @Test
+    void shouldLowerOnlyOneScoreOfFewChunksAtLevelThree() {
+        atLevelThree();
+        nodes(4, 2, 12);
+        fails(1);
+        fails(3);
+        periods(3);
+
+        assertThat(scores()).isEqualTo(Map.of(1, 0, 3, 100));
+        assertThat(fixture.targets()).containsOnly(12.0);
+    }
+
     @Test
     void shouldEmptyASlowDiskOnlyAfterTenVerySlowMinutes() {
         fleet(10, 20);
@@ -203,9 +308,10 @@ class DiskWatchTest {
 
     @ParameterizedTest
     @CsvSource({"4, 30", "5, 30", "5, 70", "10, 60", "10, 85"})
-    void shouldGrantAsMuchAsWithSoundDisks(final int chunks, final int segments) {
+    void shouldGrantAsMuchAsWithSoundDisksAtLevelThree(final int chunks, final int segments) {
+        atLevelThree();
         final int withSoundDisks;
-        try (MoveFixture sound = new MoveFixture()) {
+        try (MoveFixture sound = new MoveFixture(RulesLevel.V0_3)) {
             IntStream.range(0, chunks).forEach(i -> sound.chunks(segments, "r"));
             sound.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
             sound.report();
@@ -284,6 +390,39 @@ class DiskWatchTest {
             old.local.raiseLevel(RulesLevel.V0_3);
             return old.engine.stateHash();
         }
+    }
+
+    private void atLevelThree() {
+        fixture.close();
+        fixture = new MoveFixture(RulesLevel.V0_3);
+    }
+
+    /** Nodes with several disks each; chunks are numbered node by node. */
+    private void nodes(final int count, final int disksEach, final int segments) {
+        for (int node = 1, chunk = 1; node <= count; node++) {
+            fixture.registerNode("10.0.0." + node, "n" + node, "z", "r");
+            for (int disk = 0; disk < disksEach; disk++, chunk++) {
+                fixture.registerChunk("10.0.0." + node, 10_000 + disk);
+                takes(chunk, FAST);
+                fixture.held.put(chunk, segments);
+            }
+        }
+        fixture.report();
+        periods(1);
+    }
+
+    /** Makes the moves that a plan wants off a chunk, of segments with these siblings; returns their destinations. */
+    private List<Integer> moveOff(final int chunk, final int... siblings) {
+        final List<Integer> destinations = new ArrayList<>();
+        for (long left = fixture.period().getOrDefault(chunk, 0L); left > 0; left--) {
+            final MoveFixture.Answer answer = fixture.balance(chunk, siblings);
+            if (answer.result() == ResultCode.OK) {
+                fixture.moved(chunk, answer.destination());
+                destinations.add(answer.destination());
+            }
+        }
+        fixture.report();
+        return destinations;
     }
 
     private void fleet(final int chunks, final int segments) {

@@ -9,7 +9,7 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
 /**
- * How much may leave the chunks whose health score is 0. What they give up becomes free room on their node, and an extent of w segments can use one node for one segment
+ * How much may leave the chunks whose health score is 0, at feature level 3; later levels have {@link FailingSources}. What they give up becomes free room on their node, and an extent of w segments can use one node for one segment
  * only: beyond a w-th of all free room, it would be lost to new data. So a node is emptied until it has a (w + 1)-th of the room, and nobody is filled
  * above the high-water mark for it. In a large pool with room to spare, that is all.
  */

@@ -7,11 +7,13 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
@@ -29,7 +31,7 @@ import java.util.function.IntPredicate;
  * </pre>
  *
  * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. An ailing chunk keeps what it has, or
- * gives what {@link AilingSources} allows. The widest extent in use sets the bounds; they are the
+ * gives what {@link FailingSources} allows. The widest extent in use sets the bounds; they are the
  * narrowest, so the targets can be reached. Allocates nothing.
  */
 public final class BalanceTargets {
@@ -39,6 +41,7 @@ public final class BalanceTargets {
     private static final int CHUNKS = TopologyOrder.NODE - 1;
     private static final int LEVELS = TopologyOrder.ZONE + 1;
 
+    private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final DiskTable disks;
@@ -49,6 +52,7 @@ public final class BalanceTargets {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final AilingSources sources;
+    private final FailingSources failing;
 
     // By position.
     private final long[] loads;
@@ -73,6 +77,7 @@ public final class BalanceTargets {
     private double highestLevel;
 
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
         chunks = tables.chunks;
         space = tables.chunkSpace;
         disks = tables.disks;
@@ -83,6 +88,7 @@ public final class BalanceTargets {
         this.index = index;
         order = index.order();
         sources = new AilingSources(tables, index);
+        failing = new FailingSources(tables, index);
         loads = new long[chunks.capacity()];
         targets = new long[chunks.capacity()];
         roles = new BalanceRole[chunks.capacity()];
@@ -136,7 +142,9 @@ public final class BalanceTargets {
             targets[position] = role == BalanceRole.LOST || role == BalanceRole.LEAVES ? 0 : load;
             total += load;
         }
-        if (disks.isAnyAiling()) {
+        if (disks.isAnyAiling() && cluster.level() >= RulesLevel.V0_4) {
+            failing.lower(this, targets, widths.inUse(pool, tier));
+        } else if (disks.isAnyAiling()) {
             sources.lower(this, targets, widths.widest(pool, tier));
         }
         sharingCapacity[start] = leftOutLoad[start] = stayingLoad[start] = 0;
@@ -302,12 +310,19 @@ public final class BalanceTargets {
 
     /** Whether a chunk gives or gains by balance. */
     public boolean takesPart(final int position) {
-        return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND || isSource(position);
+        return roles[position] == BalanceRole.SHARES
+                || roles[position] == BalanceRole.BOUND
+                || (roles[position] == BalanceRole.AILING && targets[position] != loads[position]);
     }
 
     /** Whether a chunk should give for its health. */
     boolean isSource(final int position) {
         return roles[position] == BalanceRole.AILING && targets[position] < loads[position];
+    }
+
+    /** Whether a chunk gives for its health, and may then fill others beyond their targets. */
+    boolean givesAnywhere(final int position) {
+        return cluster.level() >= RulesLevel.V0_4 && isSource(position);
     }
 
     /** The share of the pool's thin bytes that is not stored, parts per million. */

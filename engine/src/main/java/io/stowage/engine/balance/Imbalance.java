@@ -40,6 +40,7 @@ public final class Imbalance {
     private boolean isUneven;
     private boolean isEven;
     private boolean isAnyShort;
+    private boolean canEmptyFailing;
 
     public Imbalance(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
@@ -63,6 +64,7 @@ public final class Imbalance {
         isUneven = false;
         isEven = true;
         isAnyShort = false;
+        canEmptyFailing = false;
         for (int position = targets.start(); position < targets.end(); position++) {
             if (targets.takesPart(position)) {
                 judge(targets, position);
@@ -106,6 +108,7 @@ public final class Imbalance {
         if (targets.isSource(position) && hasSegmentToGive(targets, position)) {
             isEven = false;
             isUneven = true;
+            canEmptyFailing |= targets.givesAnywhere(position);
         } else if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
             isEven = false;
@@ -146,7 +149,7 @@ public final class Imbalance {
 
     /** Whether a segment could move now, by the states of the chunks. */
     boolean canMove() {
-        return Math.min(usableSurplus, usableLack) >= config.value(Setting.EXTENT_BYTES);
+        return canEmptyFailing || Math.min(usableSurplus, usableLack) >= config.value(Setting.EXTENT_BYTES);
     }
 
     /** What the chunks that stay hold beyond their targets: the least that balance must move. */

@@ -2,13 +2,15 @@ package io.stowage.engine.chunk;
 
 import static io.stowage.engine.state.DiskTable.SOUND;
 
+import io.stowage.codecs.Ailment;
 import io.stowage.codecs.Health;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
-import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 import java.util.Arrays;
@@ -16,6 +18,8 @@ import java.util.Arrays;
 /**
  * Keeps the health score of each chunk: {@link DiskVerdict} says what it deserves, and a budget how many get that. A common cause, such as a heat wave or an ageing fleet,
  * would else move the load to the few that are left. The worst come first; of equals, those that have a lowered score already, so that nobody takes turns.
+ *
+ * <p>From feature level 4 on only worn and hot disks can be left without a place. All others get their score, and the planner limits how many are emptied.
  */
 public final class DiskWatch {
     private static final int PERIOD_MS = 10_000;
@@ -24,6 +28,10 @@ public final class DiskWatch {
 
     private static final int RANKS = 6;
 
+    /** The first rank of the mildest ailments. */
+    private static final int COMMON_CAUSE_RANK = 4;
+
+    private final ClusterTable cluster;
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final DiskTable disks;
@@ -36,6 +44,7 @@ public final class DiskWatch {
     private final int[] places = new int[RANKS];
 
     public DiskWatch(final Tables tables, final CandidateIndex candidates) {
+        cluster = tables.cluster;
         config = tables.config;
         chunks = tables.chunks;
         disks = tables.disks;
@@ -83,11 +92,11 @@ public final class DiskWatch {
 
     /** Whether any place was given. */
     private boolean shareBudget() {
-        final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);
-        final long budget = ppm == 0 ? 0 : Math.max(1, ConfigTable.share(chunks.count(), ppm));
+        final long budget = DiskTable.budget(config, chunks.count());
+        final int exemptRanks = budget > 0 && cluster.level() >= RulesLevel.V0_4 ? COMMON_CAUSE_RANK : 0;
         long left = budget;
         for (int rank = 0; rank < RANKS; rank++) {
-            places[rank] = (int) Math.min(places[rank], left);
+            places[rank] = rank < exemptRanks ? places[rank] : Math.clamp(left, 0, places[rank]);
             left -= places[rank];
         }
         return left < budget;
@@ -110,8 +119,12 @@ public final class DiskWatch {
 
     private int rankOf(final int chunk) {
         final int score = SOUND - disks.get(chunk, Field.DESERVED_PENALTY);
-        final int gravity = score == 0 ? 0 : score < DiskVerdict.DOUBTFUL ? 1 : 2;
+        final int gravity = score == 0 ? 0 : score < DiskVerdict.DOUBTFUL || hasNewErrors(chunk) ? 1 : 2;
         return 2 * gravity + (disks.isAiling(chunk) ? 0 : 1);
+    }
+
+    private boolean hasNewErrors(final int chunk) {
+        return cluster.level() >= RulesLevel.V0_4 && disks.get(chunk, Field.AILMENT) == Ailment.MEDIA_ERRORS.value();
     }
 
     private boolean speaks(final int chunk) {

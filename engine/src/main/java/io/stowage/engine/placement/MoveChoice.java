@@ -8,9 +8,12 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -24,6 +27,8 @@ import java.util.function.IntPredicate;
  * that will do. {@code io.stowage.model.placement.MoveRules} says the same in lists.
  */
 public final class MoveChoice {
+    private final ClusterTable cluster;
+    private final PlanTable plan;
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final ConfigTable config;
@@ -51,6 +56,8 @@ public final class MoveChoice {
     /** Takes the memory; the predicate tells whether the move at hand gets a slot at a chunk. */
     public MoveChoice(
             final Tables tables, final CandidateIndex index, final Placement placement, final IntPredicate hasSlot) {
+        cluster = tables.cluster;
+        plan = tables.plan;
         chunks = tables.chunks;
         nodes = tables.nodes;
         config = tables.config;
@@ -88,7 +95,34 @@ public final class MoveChoice {
         if (awaited != RowTable.NONE) {
             return RowTable.NONE;
         }
-        return why == MovePurpose.BALANCE ? refuseBalance() : placeAsAnyOther();
+        if (why != MovePurpose.BALANCE) {
+            return placeAsAnyOther();
+        }
+        return disks.score(source) == 0 && cluster.level() >= RulesLevel.V0_4 ? leaveFailingDisk() : refuseBalance();
+    }
+
+    /** Targets come from sums, and may not suit this segment. Any chunk will do that does not fail, keeps the spread and stays below high water. */
+    private int leaveFailingDisk() {
+        allowKeepingSpread();
+        int best = RowTable.NONE;
+        for (int at = whole.first(); at != RowTable.NONE; at = whole.next(at)) {
+            final int chunk = order.chunk(at);
+            if (disks.score(chunk) > 0
+                    && plan.get(chunk, PlanTable.OfChunk.IS_LEFT_OUT) == 0
+                    && (best == RowTable.NONE || isSounderOrEmptier(chunk, best))
+                    && staysBelowHighWater(chunk)
+                    && placement.takes(chunk)) {
+                best = chunk;
+            }
+        }
+        return best == RowTable.NONE
+                ? refuse(Reason.SIBLINGS_IN_THE_WAY)
+                : withSlot(placement.place(best, TopologyOrder.NODE));
+    }
+
+    private boolean isSounderOrEmptier(final int chunk, final int other) {
+        final int better = disks.score(chunk) - disks.score(other);
+        return better == 0 ? fill(chunk, 0) < fill(other, 0) : better > 0;
     }
 
     /** As {@link #choose}, but only a chunk that spreads the extent better and stays below high water: at the highest level at which there is one. */

@@ -1,5 +1,6 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.Ailment;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
@@ -14,6 +15,9 @@ import io.stowage.engine.table.TableMemory;
 public final class DiskTable extends RowTable {
     /** The score of a chunk that is well. */
     public static final int SOUND = 100;
+
+    /** The highest {@link #urgency}. */
+    public static final int MOST_URGENT = 2;
 
     public static final int NAME_LENGTH = KeepAliveDecoder.diskNameLength();
 
@@ -71,6 +75,20 @@ public final class DiskTable extends RowTable {
 
     public boolean isAiling(final int chunk) {
         return score(chunk) != SOUND;
+    }
+
+    /** The order in which chunks with the score 0 are emptied, the highest first: failing with recent errors, failing, slow. */
+    public int urgency(final int chunk) {
+        if (get(chunk, Field.AILMENT) != Ailment.FAILING.value()) {
+            return 0;
+        }
+        return get(chunk, Field.ERROR_PERIODS) > 0 ? MOST_URGENT : 1;
+    }
+
+    /** {@link Setting#DISK_HEALTH_SHARE_PPM} of so many chunks: at least one, unless it is 0. */
+    public static long budget(final ConfigTable config, final int chunkCount) {
+        final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);
+        return ppm == 0 ? 0 : Math.max(1, ConfigTable.share(chunkCount, ppm));
     }
 
     /** Whether any score is lowered. */

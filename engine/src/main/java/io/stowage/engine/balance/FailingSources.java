@@ -1,0 +1,222 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import java.util.Arrays;
+
+/**
+ * How much leaves the chunks whose health score is 0, from feature level 4 on: all that the others can take below the high-water mark without lowering
+ * the spread. The engine knows only sums, so this is an upper bound: an extent of w segments over d domains has between floor(w / d) and ceil(w / d) in each.
+ * Within a node every move is legal.
+ *
+ * <p>The budget limits how many chunks are emptied at once, the worst first. One that is empty, or whose segments have nowhere to go, does not count.
+ * Allocates nothing.
+ */
+final class FailingSources {
+    private static final int LEVELS = TopologyOrder.ZONE + 1;
+
+    private final ChunkTable chunks;
+    private final ConfigTable config;
+    private final DiskTable disks;
+    private final PlanTable plan;
+    private final ChunkLoads loads;
+    private final SpaceLimits limits;
+    private final CandidateIndex index;
+    private final TopologyOrder order;
+
+    /** By position: free bytes below the high-water mark. */
+    private final long[] free;
+
+    // By level of the topology, in nominal bytes: what each domain holds (at its first position), and what any holds at
+    // least and at most.
+    private final long[][] held = new long[LEVELS][];
+    private final double[] least = new double[LEVELS];
+    private final double[] most = new double[LEVELS];
+
+    /** Free bytes that no rebuild or drain needs. */
+    private long spare;
+
+    FailingSources(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        config = tables.config;
+        disks = tables.disks;
+        plan = tables.plan;
+        loads = tables.loads;
+        limits = tables.limits;
+        this.index = index;
+        order = index.order();
+        free = new long[chunks.capacity()];
+        Arrays.setAll(held, level -> new long[chunks.capacity()]);
+    }
+
+    /**
+     * Lowers the targets of the sources, and raises those of the ailing chunks that must take what sound ones cannot.
+     *
+     * @param targets by position; those of ailing chunks are at their loads.
+     * @param widths  of the extents in use, a bit for each.
+     */
+    void lower(final BalanceTargets pool, final long[] targets, final long widths) {
+        measure(pool, widths);
+        long places = DiskTable.budget(config, pool.end() - pool.start());
+        for (int urgency = DiskTable.MOST_URGENT; urgency >= 0; urgency--) {
+            for (int position = pool.start(); position < pool.end() && places > 0 && spare > 0; position++) {
+                final int chunk = pool.chunk(position);
+                final boolean isCandidate = pool.role(position) == BalanceRole.AILING
+                        && disks.score(chunk) == 0
+                        && disks.urgency(chunk) == urgency
+                        && index.isEligible(chunk);
+                if (isCandidate && empty(pool, targets, position) && !isStuck(chunk, pool.tier())) {
+                    places--;
+                }
+            }
+        }
+    }
+
+    /** The sums allow moves that the siblings of its segments do not. */
+    private boolean isStuck(final int chunk, final int tier) {
+        return plan.get(chunk, OfChunk.REFUSALS) >= chunks.segments(chunk, tier);
+    }
+
+    private void measure(final BalanceTargets pool, final long widths) {
+        long total = 0;
+        long urgent = 0;
+        for (int position = pool.start(); position < pool.end(); position++) {
+            total += nominal(pool, position);
+            urgent += stays(pool, position) ? 0 : pool.load(position);
+            free[position] = freeAt(pool, position);
+        }
+        for (int level = TopologyOrder.NODE; level < LEVELS; level++) {
+            bound(level, sumDomains(pool, level), widths, total);
+        }
+        // Rebuilds and drains come first, but only with the space that they can use.
+        long usable = 0;
+        spare = 0;
+        for (int from = pool.start(); from < pool.end(); from = order.end(from, TopologyOrder.NODE)) {
+            long ofNode = 0;
+            for (int position = from; position < order.end(from, TopologyOrder.NODE); position++) {
+                ofNode += free[position];
+            }
+            spare += ofNode;
+            usable += Math.clamp((long) most[TopologyOrder.NODE] - held[TopologyOrder.NODE][from], 0, ofNode);
+        }
+        spare -= Math.min(urgent, usable);
+    }
+
+    /** Returns the number of domains with a chunk that stays. */
+    private int sumDomains(final BalanceTargets pool, final int level) {
+        int domains = 0;
+        for (int from = pool.start(); from < pool.end(); from = order.end(from, level)) {
+            boolean isThere = false;
+            held[level][from] = 0;
+            for (int position = from; position < order.end(from, level); position++) {
+                if (stays(pool, position)) {
+                    isThere |= pool.capacity(position) > 0;
+                    held[level][from] += nominal(pool, position);
+                }
+            }
+            domains += isThere ? 1 : 0;
+        }
+        return Math.max(1, domains);
+    }
+
+    /** The loosest bounds of any width. Where no width is known, nothing is bounded. */
+    private void bound(final int level, final int domains, final long widths, final long total) {
+        final boolean isApart = level == TopologyOrder.NODE && RebuildHeadroom.nodesApart(config);
+        least[level] = total;
+        most[level] = 0;
+        for (long left = widths == 0 ? 1L << 1 : widths; left != 0; left &= left - 1) {
+            final int width = Math.max(1, Long.numberOfTrailingZeros(left));
+            final double share = (double) total / width;
+            least[level] = Math.min(least[level], isApart ? 0 : share * Math.floorDiv(width, domains));
+            most[level] = Math.max(most[level], isApart ? share : share * Math.ceilDiv(width, domains));
+        }
+    }
+
+    /** Assigns the segments of a source to sound chunks, then to ailing ones. Returns whether any leaves. */
+    private boolean empty(final BalanceTargets pool, final long[] targets, final int source) {
+        final long segments = chunks.segments(pool.chunk(source), pool.tier());
+        if (segments == 0) {
+            return false;
+        }
+        final long left = assign(pool, targets, source, assign(pool, targets, source, segments, false), true);
+        targets[source] = (long) ((double) pool.load(source) * left / segments);
+        return targets[source] < pool.load(source);
+    }
+
+    /** The nearest chunks come first, for they use up the fewest bounds. Returns the segments that are left. */
+    private long assign(
+            final BalanceTargets pool,
+            final long[] targets,
+            final int source,
+            final long segments,
+            final boolean toAiling) {
+        final long all = chunks.segments(pool.chunk(source), pool.tier());
+        final long nominalBytes = Math.max(1, nominal(pool, source) / all);
+        final long storedBytes = Math.max(1, pool.load(source) / all);
+        long left = segments;
+        for (int level = TopologyOrder.NODE; level <= LEVELS; level++) {
+            final int from = level == LEVELS ? pool.start() : order.start(source, level);
+            final int to = level == LEVELS ? pool.end() : order.end(source, level);
+            for (int position = from; position < to && left > 0; position++) {
+                // A thin segment is granted at its nominal size, and then takes what it stores.
+                if (free[position] >= nominalBytes && (pool.role(position) == BalanceRole.AILING) == toAiling) {
+                    final long fit = Math.min(1 + (free[position] - nominalBytes) / storedBytes, spare / storedBytes);
+                    final long count = Math.min(Math.min(left, fit), keepingSpread(source, position, nominalBytes));
+                    move(source, position, count * nominalBytes, count * storedBytes);
+                    targets[position] += toAiling ? count * storedBytes : 0;
+                    left -= count;
+                }
+            }
+        }
+        return left;
+    }
+
+    /** Segments that may go from one position to another by the bounds of their domains. */
+    private long keepingSpread(final int source, final int destination, final long segmentBytes) {
+        double bytes = Double.MAX_VALUE;
+        for (int level = TopologyOrder.NODE; level < LEVELS; level++) {
+            final int from = order.start(source, level);
+            final int to = order.start(destination, level);
+            if (from != to) {
+                bytes = Math.min(bytes, Math.min(held[level][from] - least[level], most[level] - held[level][to]));
+            }
+        }
+        return Math.max(0, Math.round(bytes / segmentBytes));
+    }
+
+    private void move(final int source, final int destination, final long nominalBytes, final long storedBytes) {
+        free[destination] -= storedBytes;
+        spare -= storedBytes;
+        for (int level = TopologyOrder.NODE; level < LEVELS; level++) {
+            held[level][order.start(source, level)] -= nominalBytes;
+            held[level][order.start(destination, level)] += nominalBytes;
+        }
+    }
+
+    private long freeAt(final BalanceTargets pool, final int position) {
+        final int chunk = pool.chunk(position);
+        final boolean takes = (pool.role(position) == BalanceRole.SHARES || pool.role(position) == BalanceRole.AILING)
+                && disks.score(chunk) > 0
+                && index.isEligible(chunk)
+                && chunks.offers(chunk, pool.tier());
+        return takes ? Math.max(0, limits.highWater(chunk, pool.tier()) - pool.load(position)) : 0;
+    }
+
+    private long nominal(final BalanceTargets pool, final int position) {
+        return loads.reported(pool.chunk(position), pool.tier());
+    }
+
+    private static boolean stays(final BalanceTargets pool, final int position) {
+        return pool.role(position) != BalanceRole.LOST && pool.role(position) != BalanceRole.LEAVES;
+    }
+}
