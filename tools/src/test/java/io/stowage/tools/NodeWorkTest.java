@@ -223,6 +223,9 @@ class NodeWorkTest {
         assertThat(shown).contains("balance   0 B of 400 GiB moved");
         assertThat(server.run("config", "set", "MOVE_SLOTS_PER_CHUNK", "0").err())
                 .contains("stops drains too");
+        assertThat(server.run("config", "set", "BALANCE_WAITS_FOR_RECOVERY", "0")
+                        .err())
+                .contains("competes with rebuilds");
     }
 
     @Test

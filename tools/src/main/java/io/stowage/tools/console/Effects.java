@@ -16,7 +16,7 @@ final class Effects {
             case SECRET_REFUSED -> "These clients cannot work. Names and addresses are what they claim.";
             case NO_SECRETS -> "Everybody with an account on the server's machine may act in any role.";
             case NO_CHUNKS, NO_CHUNK_USABLE -> "Every request for space is refused.";
-            case CHUNK_LOST -> "What stood there has a copy less, until it is rebuilt on other chunks.";
+            case CHUNK_LOST -> "What was stored there has fewer copies, until it is rebuilt on other chunks.";
             case CHUNK_SILENT ->
                 "What stands there may be out of reach, and is not rebuilt before the chunks are taken for lost.";
             case SEGMENT_MISSING -> "Until they are rebuilt, their data outlives fewer failures than it should.";

@@ -11,8 +11,12 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.Cli;
 import io.stowage.tools.inventory.Disk;
 import io.stowage.tools.inventory.Hints;
@@ -203,6 +207,25 @@ class PlanTest {
                     .contains(
                             "over 3 disks on 1 node",
                             "only on a further disk: it takes 3 disks to keep the copies apart");
+        }
+    }
+
+    @Test
+    void shouldNotKnowWhatTheDataSurvivesBelowFeatureLevel4() {
+        try (Sandbox old =
+                new Sandbox(new LocalEngine(new Engine(Limits.small(), RulesLevel.V0_3), 1).start(1, 1, 1))) {
+            final FleetBuilder fleet = new FleetBuilder(old);
+            final FleetBuilder.Chunk chunk = fleet.chunk(1, IpAddresses.parse("10.0.0.1"), 10_201, "default");
+            fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, 1L << 40), false);
+            fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4, 1L << 30, 1L << 1);
+            fleet.report();
+
+            final DataSafety safety = DataSafety.of(old.queries());
+
+            assertThat(safety.pools())
+                    .map(SurvivalWords::statement)
+                    .containsExactly("not known: spread reports need feature level 4");
+            assertThat(safety.unreported()).isEmpty();
         }
     }
 
