@@ -176,6 +176,28 @@ class RollTest {
     }
 
     @Test
+    void shouldGoByTheHeartbeatsOfAnExtentManagerThatDoesNotCount() {
+        script("""
+                {"command":"setConfig","key":"EM_SESSION_TIMEOUT_MS","value":240000}
+                {"command":"connectEm","em":21,"incarnation":1}
+                {"command":"reserveForAllocation","em":21,"version":1,"items":[{"tier":"CAPACITY","provision":"THICK","replicas":6}]}
+                """);
+        final String heartbeat = """
+                {"command":"emHeartbeat","em":21,"incarnation":1,"takesMoves":true,"missingOneLeft":%d}
+                """;
+        try (BackgroundCommand roll = start()) {
+            roll.await("waiting for a heartbeat of extent manager 21");
+            script(heartbeat.formatted(1));
+            roll.await("waiting for the repair of missing or stale segments of extent manager 21");
+            script(heartbeat.formatted(0));
+
+            assertThat(roll.result().complaint(ExitCode.NOT_KNOWN))
+                    .contains("waiting will not change that", "several segments there");
+        }
+        assertThat(log).doesNotExist();
+    }
+
+    @Test
     void shouldPreviewWithoutTheLockAndRefuseWrongArguments() {
         assertThat(roll("--dry-run", "--from", "r2").text())
                 .isEqualTo("yes       rack z1/r2: n3, n4\nyes       rack z1/r3: n5, n6\n");
@@ -198,6 +220,10 @@ class RollTest {
 
         assertThat(Files.readAllLines(log))
                 .containsExactly("z1/r3/$(b 1)|10.0.0.5|10.0.0.5|5", "z1/r3/n6|n6|10.0.0.6|6");
+    }
+
+    private void script(final String lines) {
+        server.answering(lines, "scenario", "-", "--connect", "ipc").text();
     }
 
     private Cli.Result roll(final String... more) {

@@ -65,10 +65,11 @@ final class MayStop extends ClientCommand {
         }
         Steering.require(operator, "the check before a stop");
         final StopSet set = nodes.stopSet(operator);
+        final int level = operator.rules().level();
         final Quorum quorum = Quorum.of(operator, connection());
         final List<String> cautions = Stream.concat(quorum.loss(set).stream(), quorum.doubt().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (operator.rules().level() < RulesLevel.V0_4) {
+        if (level < RulesLevel.V0_4) {
             return print(StopReport.inferred(operator, set).withCautions(cautions), set, "");
         }
         try (Running running = Running.until(null, spec().commandLine())) {

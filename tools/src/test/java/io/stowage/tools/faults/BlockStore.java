@@ -91,6 +91,7 @@ final class BlockStore implements AutoCloseable {
     private final String channel;
     private final String datagrams;
     private final String diskSize;
+    private final List<String> javaOptions;
     private final int port = FreePorts.inARow(10);
     private final HttpClient http = HttpClient.newHttpClient();
     private ServerProcess volumes;
@@ -103,7 +104,9 @@ final class BlockStore implements AutoCloseable {
             final Path serverDirectory,
             final String channel,
             final String datagrams,
-            final String diskSize) {
+            final String diskSize,
+            final List<String> javaOptions) {
+        this.javaOptions = javaOptions;
         this.diskSize = diskSize;
         this.root = root;
         this.serverDirectory = serverDirectory;
@@ -126,7 +129,32 @@ final class BlockStore implements AutoCloseable {
                 .results()
                 .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT))
                 .collect(Collectors.joining(",", "datagram:", ""));
-        return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize);
+        return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize, List.of());
+    }
+
+    /** On a standalone server that runs at a port of loopback. */
+    static BlockStore on(final Path serverDirectory, final int port, final Path root, final String diskSize) {
+        return new BlockStore(
+                root,
+                serverDirectory,
+                "aeron:udp?endpoint=localhost:" + port,
+                "datagram:localhost:" + (port + 1),
+                diskSize,
+                List.of());
+    }
+
+    /** The data IP of a node. */
+    static String address(final int number) {
+        return "127.0." + (1 + number / 200) + "." + (1 + number % 200);
+    }
+
+    /** The file of the volume service's extent table. */
+    Path table() {
+        return root.resolve("table");
+    }
+
+    ServerProcess volumeService() {
+        return volumes;
     }
 
     int nbdPort() {
@@ -166,7 +194,6 @@ final class BlockStore implements AutoCloseable {
     }
 
     private ServerProcess startDaemon(final Path directory, final int number, final String rack) {
-        final String ip = "127.0." + (1 + number / 200) + "." + (1 + number % 200);
         return start(
                 "StorageDaemon",
                 datagrams,
@@ -174,7 +201,7 @@ final class BlockStore implements AutoCloseable {
                 directory.toString(),
                 diskSize,
                 "node" + number,
-                ip,
+                address(number),
                 String.valueOf(port + 3),
                 rack);
     }
@@ -185,7 +212,7 @@ final class BlockStore implements AutoCloseable {
                 channel,
                 secrets("extent-manager"),
                 "1",
-                root.resolve("table").toString(),
+                table().toString(),
                 String.valueOf(nbdPort()),
                 String.valueOf(port + 2));
     }
@@ -195,7 +222,8 @@ final class BlockStore implements AutoCloseable {
         for (int tries = 1; ; tries++) {
             final ServerProcess process = ServerProcess.start(
                     List.of(),
-                    List.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs),
+                    Stream.concat(Stream.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs), javaOptions.stream())
+                            .toList(),
                     Program.present(),
                     PACKAGE + main,
                     args);

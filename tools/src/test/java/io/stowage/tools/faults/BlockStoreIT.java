@@ -32,8 +32,7 @@ class BlockStoreIT {
             server.get().kill();
             server.set(serve(directory, port));
         };
-        try (BlockStore store = new BlockStore(
-                scratch, directory, "aeron:udp?endpoint=localhost:" + port, "datagram:localhost:" + (port + 1), "1G")) {
+        try (BlockStore store = BlockStore.on(directory, port, scratch, "1G")) {
             BlockStoreFaults.run(
                     scratch,
                     store,
@@ -49,7 +48,7 @@ class BlockStoreIT {
         }
     }
 
-    private static ServerProcess serve(final Path directory, final int port) {
+    static ServerProcess serve(final Path directory, final int port) {
         final List<String> args =
                 new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", String.valueOf(port)));
         args.addAll(SmallServer.settings());

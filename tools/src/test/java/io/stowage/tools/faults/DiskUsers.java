@@ -88,6 +88,24 @@ final class DiskUsers implements AutoCloseable {
         return rounds;
     }
 
+    /** Lets fio write, or verify, the first block of each extent of another volume. */
+    void touchEachExtent(final String volume, final int extents, final String mode)
+            throws IOException, InterruptedException {
+        run(
+                "fio",
+                "--name=" + volume,
+                "--ioengine=nbd",
+                "--uri=nbd://127.0.0.1:" + store.nbdPort() + '/' + volume,
+                "--rw=write:4092k",
+                "--bs=4k",
+                "--size=" + 4 * extents + "m",
+                "--io_size=" + 4 * extents + "k",
+                "--verify=crc32c",
+                "--verify_fatal=1",
+                "--verify_state_save=0",
+                mode);
+    }
+
     private Callable<Integer> rounds(final Round round, final long seed, final int pauseSeconds) {
         return () -> {
             final Random random = new Random(seed);

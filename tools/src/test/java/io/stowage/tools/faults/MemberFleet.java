@@ -108,6 +108,22 @@ final class MemberFleet implements AutoCloseable {
         }
     }
 
+    /** On loopback, with further lines in each member's configuration file. */
+    static MemberFleet configured(final Path root, final IntFunction<String> lines) {
+        return new MemberFleet(Program.present(), root, any -> "localhost", any -> List.of(), List.of(), fleet -> {
+            for (int member = 0; member < MEMBERS; member++) {
+                try {
+                    Files.writeString(
+                            fleet.directory(member).resolve("stowage.conf"),
+                            lines.apply(member),
+                            StandardOpenOption.APPEND);
+                } catch (final IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        });
+    }
+
     /** Each in its own place of a network that can be cut. */
     static MemberFleet in(final MemberNet net, final Path root) {
         return new MemberFleet(Program.present(), root, net::host, net::prefix, List.of(), fleet -> {});
