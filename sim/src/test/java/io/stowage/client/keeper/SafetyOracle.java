@@ -61,7 +61,7 @@ final class SafetyOracle implements Store.Tap {
 
     private final Store store;
     private final Fault fault;
-    private final Map<UnsafeBuffer, Collection<Extent>> inFlight = new IdentityHashMap<>();
+    private final IdentityHashMap<UnsafeBuffer, Collection<Extent>> inFlight = new IdentityHashMap<>();
     private Collection<Extent> reported = List.of();
 
     /** By chunk: extents whose segments it lost in a restart. */
