@@ -297,8 +297,10 @@ final class Repairs implements MovableSegments {
             fail(protocol, job, reposition, copy);
             return;
         }
-        if (protocol.isInMaintenance(reposition.destination())
-                && Objects.requireNonNull(job.plan).isMove()) {
+        final int replaced = Objects.requireNonNull(job.plan).chunk();
+        // The chunk of a segment that is being rebuilt may have come back.
+        final boolean replacesCopy = job.plan.isMove() || (extent.isCurrentOn(replaced) && chunks.isAlive(replaced));
+        if (replacesCopy && protocol.isInMaintenance(reposition.destination())) {
             // Its node may have been cleared to stop, on the strength of the segment that this one would replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);

@@ -450,7 +450,11 @@ public final class ExtentProtocol {
 
     /**
      * Reports what the application's extents survive, and answers the server's stop checks, from feature level 4 on. With {@link #balance}, poor spread is
-     * repaired too. The answers hold only if the application ends a move as failed where its destination {@link #isInMaintenance}.
+     * repaired too.
+     *
+     * <p>A held yes stays true only if no segment that was counted is exchanged for one on a chunk that {@link #isInMaintenance}. So end a copy to such a chunk
+     * as failed if it would replace a segment that is current and reachable: a move, or a rebuild whose chunk has come back. Abandon a
+     * {@link ReserveAction#DEFER deferred} allocation on such a chunk, unless its extent is in the index already.
      *
      * @param extents    filled from the application's table, and updated whenever that changes. It serves one protocol.
      * @param isVerified whether the disk of a chunk, given by its id, is known to have all that the table counts on. A restart puts that in doubt; see

@@ -98,6 +98,26 @@ class KeeperStopTest {
     }
 
     @Test
+    void shouldNotFinishARebuildOntoAHeldNodeOnceTheLostChunkIsBack() {
+        final Extent extent =
+                store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 2)).getFirst();
+        final Disk lost = store.disks.of(extent.currentChunks().getFirst());
+        store.disks.lateMs = 20_000;
+        lost.isUp = false;
+        store.await("the rebuild runs", () -> !store.disks.copies.isEmpty());
+        lost.isUp = true;
+        store.pass(3_000);
+        final List<Integer> held = List.of(
+                extent.currentChunks().getLast(),
+                store.disks.copies.getFirst().destination().id());
+        assertThat(ask(StopMode.HOLD, held).held()).isTrue();
+
+        store.pass(90_000);
+
+        assertThat(store.extent(extent.id()).currentChunks()).anyMatch(chunk -> !held.contains(chunk));
+    }
+
+    @Test
     void shouldNotFinishAMoveOntoAHeldNode() {
         final Extent extent =
                 store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 2)).getFirst();
