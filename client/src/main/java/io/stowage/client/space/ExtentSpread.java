@@ -1,9 +1,11 @@
 package io.stowage.client.space;
 
+import static io.stowage.client.space.FleetView.BRICK;
 import static io.stowage.client.space.FleetView.CHUNK;
 import static io.stowage.client.space.FleetView.LEVELS;
 import static io.stowage.client.space.FleetView.NODE;
 import static io.stowage.client.space.FleetView.POOL;
+import static io.stowage.client.space.FleetView.RACK;
 import static io.stowage.client.space.FleetView.ZONE;
 
 import org.agrona.collections.Hashing;
@@ -157,6 +159,50 @@ final class ExtentSpread {
             }
         }
         return best == NO_MOVE ? NO_MOVE : copies[best];
+    }
+
+    /**
+     * The ordinal of a chunk whose segment could move, or {@link #NO_MOVE}. Segments differ in their destinations, so one may find space where another does not.
+     *
+     * @param attempt 0 for the {@link #bestMove}; from 1 on, the others in turn.
+     */
+    int move(final int attempt) {
+        final int best = bestMove();
+        if (attempt == 0 || best == NO_MOVE) {
+            return best;
+        }
+        int tried = 0;
+        while (copies[tried] != best) {
+            tried++;
+        }
+        int left = attempt;
+        for (int copy = 0; copy < count; copy++) {
+            if (firstAlike(copy) == copy && copy != firstAlike(tried) && gainsAnywhere(copy) && --left == 0) {
+                return copies[copy];
+            }
+        }
+        return NO_MOVE;
+    }
+
+    /** The first copy with the same destinations: on the same node, or in the same rack if each is alone in its brick. */
+    private int firstAlike(final int copy) {
+        for (int other = 0; other < copy && size(copy, BRICK) == 1; other++) {
+            if (size(other, BRICK) == 1 && firsts[RACK][other] == firsts[RACK][copy]) {
+                return other;
+            }
+        }
+        return firsts[NODE][copy];
+    }
+
+    private boolean gainsAnywhere(final int copy) {
+        for (int level = POOL; level >= NODE; level--) {
+            for (int anchor = 0; anchor < count; anchor++) {
+                if (isFirst(anchor, level) && gains(copy, anchor, level) && hasEmptyPart(anchor, level)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private boolean isFirst(final int copy, final int level) {

@@ -1,6 +1,7 @@
 package io.stowage.client.space;
 
 import io.stowage.codecs.Reason;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Picks the moves that repair poor spread. It passes over the buckets of the index in which the census counts such extents, and keeps a bounded number of moves
- * in the queue. An extent whose move is refused or fails is marked, so that it holds up neither the others nor balance, and is tried again after a pause.
+ * in the queue. An extent whose move fails, or is refused for each of its segments, is marked, so that it holds up neither the others nor balance, and is tried again after a pause.
  */
 final class SpreadPicker {
     /** Moves that wait for their turn. */
@@ -27,14 +28,19 @@ final class SpreadPicker {
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Which of the segments of an extent is asked for; see {@link ExtentSpread#move}. */
+    private record Attempt(long extent, int number) {}
+
     private final class Move implements Pick {
         private final long extent;
+        private final int attempt;
         private final long place;
         private final Reposition reposition;
         private boolean isWithdrawn;
 
-        private Move(final long extent, final long place, final Reposition reposition) {
+        private Move(final long extent, final int attempt, final long place, final Reposition reposition) {
             this.extent = extent;
+            this.attempt = attempt;
             this.place = place;
             this.reposition = reposition;
         }
@@ -71,7 +77,11 @@ final class SpreadPicker {
                 resumeAtNs = nowNs + SUSPENDED_NS;
             } else if (!isWithdrawn) {
                 isSuspended = false;
-                refuse(extent);
+                if (reposition.reason() == Reason.SPREAD_NOT_IMPROVED) {
+                    nextAttempts.add(new Attempt(extent, attempt + 1));
+                } else {
+                    refuse(extent);
+                }
             }
         }
     }
@@ -85,6 +95,9 @@ final class SpreadPicker {
 
     /** The poor extents of the bucket at hand. */
     private final LongArrayList candidates = new LongArrayList();
+
+    /** Extents of which one segment has found no destination, so that another has its turn. */
+    private final ArrayDeque<Attempt> nextAttempts = new ArrayDeque<>();
 
     /** Segments moved since the present repair began, by pool and tier. */
     private final Long2LongCounterMap moved = new Long2LongCounterMap(0);
@@ -158,8 +171,12 @@ final class SpreadPicker {
         int looks = 0;
         for (int work = 0;
                 waiting < (isSuspended ? 1 : WAITING) && looks < LOOKS_PER_POLL && work < SpreadCensus.SLICE; ) {
-            if (!candidates.isEmpty()) {
-                pick(counts, candidates.removeAt(candidates.size() - 1));
+            if (!nextAttempts.isEmpty()) {
+                final Attempt next = nextAttempts.remove();
+                pick(counts, next.extent, next.number);
+                looks++;
+            } else if (!candidates.isEmpty()) {
+                pick(counts, candidates.removeAt(candidates.size() - 1), 0);
                 looks++;
             } else if (bucketsLeft > 0) {
                 bucketsLeft--;
@@ -204,14 +221,17 @@ final class SpreadPicker {
         return work;
     }
 
-    private void pick(final SpreadCensus counts, final long id) {
+    private void pick(final SpreadCensus counts, final long id, final int attempt) {
         final int offset = index.find(id);
         if (offset == 0 || picks.containsKey(id) || isMovedForBalance.test(id)) {
             return;
         }
         final ExtentSpread extent = counts.judge(index.records(ExtentIndex.bucketOf(id)), offset);
-        final int source = extent.bestMove();
+        final int source = extent.move(attempt);
         if (source == ExtentSpread.NO_MOVE) {
+            if (attempt > 0) {
+                refuse(id);
+            }
             return;
         }
         final long place = Hashing.compoundKey(extent.pool(), extent.tier());
@@ -220,7 +240,7 @@ final class SpreadPicker {
             refuse(id);
             return;
         }
-        final Move move = new Move(id, place, reposition);
+        final Move move = new Move(id, attempt, place, reposition);
         queue.add(reposition.forSpread());
         reposition.pick = move;
         picks.put(id, move);

@@ -176,6 +176,22 @@ class KeeperSpreadTest {
     }
 
     @Test
+    void shouldMoveAnotherSegmentWhereTheFirstOneFindsNoSpace() {
+        store.configure(ConfigKey.BALANCE_START_PPM, 1_000_000);
+        addRack("east", "a", 4);
+        addRack("west", "b", 4);
+        store.fill(250, ExtentKind.replicas(Store.THICK, Store.MIB, 4));
+        addRack("east", "c", 1);
+        store.await("the new rack is full", () -> store.spread().repair() == BalanceState.BLOCKED);
+
+        addRack("west", "d", 2);
+        store.pass(5 * 60_000);
+
+        assertThat(store.table.extents())
+                .allMatch(extent -> extent.currentChunks().stream().anyMatch(chunk -> chunk > 9));
+    }
+
+    @Test
     void shouldMoveNothingWhileMovesArePaused() {
         store.server.require(store.server.submit(store.server
                 .begin(new PauseRebalanceEncoder(), store.operator)
