@@ -60,6 +60,20 @@ class SimCommandTest {
     }
 
     @Test
+    void shouldRunHistoriesOfSafety() {
+        // when
+        final JsonNode json =
+                Cli.parse(Cli.run("sim", "--safety", "--seeds", "2", "--json").out());
+
+        // then
+        assertThat(json.get("steps").longValue()).isEqualTo(2 * 800);
+        assertThat(json.get("faults").propertyNames()).contains("missed write");
+        assertThat(json.get("violations").isEmpty()).isTrue();
+        assertThat(Cli.run("sim", "--safety", "--ems", "7").complaint(ExitCode.USAGE))
+                .contains("--safety takes at most");
+    }
+
+    @Test
     void shouldNameAFreshSeed() {
         // when
         final String text = Cli.run("sim", "--steps", "20").text();

@@ -2,36 +2,44 @@ package io.stowage.sim.mutation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A fault in one method of the engine.
+ * A fault in one method of the engine, of the SDK, or of a simulated application.
  *
  * @param law      that it breaks.
  * @param sentence that says what is wrong.
- * @param edit     of the engine.
+ * @param edit     of that method.
  */
 record EngineFault(String name, Law law, String sentence, ClassEdit edit) implements Fault {
-    static final String ENGINE = "io.stowage.engine.";
+    private static final String ROOT = "io.stowage.";
+    private static final String ENGINE = ROOT + "engine.";
+
+    /** The full name of a class below the engine's package, or of one that begins with {@code client.} or {@code sim.}. */
+    static String className(final String shortName) {
+        return (shortName.startsWith("client.") || shortName.startsWith("sim.") ? ROOT : ENGINE) + shortName;
+    }
 
     @Override
     public String place() {
-        return edit.className().substring(ENGINE.length()) + "." + edit.methodName();
+        return edit.className().substring((edit.className().startsWith(ENGINE) ? ENGINE : ROOT).length()) + "."
+                + edit.methodName();
     }
 
     @Override
     public FaultyRun open() {
-        return FaultyEngineLoader.open(name, List.of(edit));
+        return FaultyEngineLoader.open(name, law, List.of(edit));
     }
 
     @Override
     public FaultyShrink openShrinker() {
-        return FaultyEngineLoader.openShrinker(name, List.of(edit));
+        return law.isOfSafety() ? (_, _, _) -> Optional.empty() : FaultyEngineLoader.openShrinker(name, List.of(edit));
     }
 
     @Override
     public FaultyRun openForItsLawAlone() {
         final List<ClassEdit> edits = new ArrayList<>(Muted.allBut(law));
         edits.add(edit);
-        return FaultyEngineLoader.open(name, edits);
+        return FaultyEngineLoader.open(name, law, edits);
     }
 }

@@ -49,7 +49,7 @@ final class FaultTable {
             final List<Edit> edits = Arrays.stream(row.group(5).split("; "))
                     .map(FaultTable::edit)
                     .toList();
-            final ClassEdit edit = new ClassEdit(EngineFault.ENGINE + row.group(3), row.group(4), edits);
+            final ClassEdit edit = new ClassEdit(EngineFault.className(row.group(3)), row.group(4), edits);
             return new EngineFault(row.group(1), Law.valueOf(row.group(2)), row.group(6), edit);
         } catch (final IllegalArgumentException e) {
             throw new IllegalStateException(FILE + ": " + e.getMessage() + ", in the line: " + line, e);

@@ -8,11 +8,12 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Defines the engine and the simulator anew, with a fault in one class of the engine. All else (the codecs, the client, the
+ * Defines the engine, the SDK and the simulator anew, with a fault in one class. All else (the codecs, the
  * libraries) is that of the parent. The engine that is shipped holds no switch, not even a branch.
  */
 final class FaultyEngineLoader extends ClassLoader {
     private static final String ENGINE = "io.stowage.engine.";
+    private static final String CLIENT = "io.stowage.client.";
     private static final String SIM = "io.stowage.sim.";
 
     private final String fault;
@@ -27,10 +28,10 @@ final class FaultyEngineLoader extends ClassLoader {
     }
 
     /** Makes a runner; all classes with edits are edited and verified here and now. */
-    static FaultyRun open(final String fault, final List<ClassEdit> edits) {
+    static FaultyRun open(final String fault, final Law law, final List<ClassEdit> edits) {
         @SuppressWarnings("unchecked") // what is made here is a LoadedRun of that loader
-        final BiFunction<Long, Integer, String> run =
-                (BiFunction<Long, Integer, String>) load(fault, edits, LoadedRun.class.getName());
+        final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>)
+                load(fault, edits, (law.isOfSafety() ? LoadedSafetyRun.class : LoadedRun.class).getName());
         return run::apply;
     }
 
@@ -59,7 +60,7 @@ final class FaultyEngineLoader extends ClassLoader {
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            if (!name.startsWith(ENGINE) && !name.startsWith(SIM)) {
+            if (!name.startsWith(ENGINE) && !name.startsWith(CLIENT) && !name.startsWith(SIM)) {
                 return super.loadClass(name, resolve);
             }
             final Class<?> loaded = findLoadedClass(name);

@@ -30,5 +30,14 @@ public enum Law {
     S10,
 
     /** Loss: new data is refused for a rebuild only where no more than the configured share of what is left is free. */
-    S11
+    S11,
+    /** Survival: no claim of what the data survives exceeds the truth. */
+    S13,
+    /** Stops: no stop check says yes wrongly, and a held yes stays true. */
+    S14;
+
+    /** Whether the histories of {@code SafetySimulation} check it. */
+    boolean isOfSafety() {
+        return this == S13 || this == S14;
+    }
 }

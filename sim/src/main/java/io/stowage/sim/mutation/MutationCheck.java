@@ -1,6 +1,5 @@
 package io.stowage.sim.mutation;
 
-import io.stowage.sim.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +17,7 @@ public final class MutationCheck {
     private final int seeds;
     private final int steps;
     private final Set<Long> clean = new HashSet<>();
+    private final Set<Long> cleanOfSafety = new HashSet<>();
 
     /**
      * Makes a check.
@@ -71,27 +71,27 @@ public final class MutationCheck {
     }
 
     private MutationResult check(final Fault fault) {
-        final Finding first = firstFinding(fault.open());
+        final Finding first = firstFinding(fault.law(), fault.open());
         if (first == null || first.check().equals(fault.law().name())) {
             return new MutationResult(fault, first, first, seeds);
         }
-        return new MutationResult(fault, first, firstFinding(fault.openForItsLawAlone()), seeds);
+        return new MutationResult(fault, first, firstFinding(fault.law(), fault.openForItsLawAlone()), seeds);
     }
 
-    private @Nullable Finding firstFinding(final FaultyRun run) {
+    private @Nullable Finding firstFinding(final Law law, final FaultyRun run) {
         for (int seed = 1; seed <= seeds; seed++) {
             final String violation = run.firstViolation(seed, steps);
             if (!violation.isEmpty()) {
-                requireClean(seed);
+                requireClean(law, seed);
                 return Finding.of(seed, violation);
             }
         }
         return null;
     }
 
-    private void requireClean(final long seed) {
-        if (clean.add(seed)) {
-            final String violation = LoadedRun.firstViolation(SimulationOptions.of(seed, steps));
+    private void requireClean(final Law law, final long seed) {
+        if ((law.isOfSafety() ? cleanOfSafety : clean).add(seed)) {
+            final String violation = (law.isOfSafety() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
             if (!violation.isEmpty()) {
                 throw new IllegalStateException("the engine breaks a law without any fault, so that nothing can be told"
                         + " of the faults: seed " + seed + ", " + violation);

@@ -1,7 +1,6 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.engine.InvariantViolation;
-import java.util.ArrayList;
+import io.stowage.codecs.KeepAliveDecoder;
 import java.util.List;
 
 /**
@@ -38,7 +37,7 @@ public final class DiskSimulation implements AutoCloseable {
         world = new World(options);
         final Network network = new Network(world);
         machines = new Machines(world, network, law, options.chunks(), mistake != DiskMistake.ID_NOT_CLAIMED);
-        server = new RestorableServer(world, network, mistake, this::onKeptAlive);
+        server = new RestorableServer(world, network, mistake, this::onAccepted);
         operator = new DiskOperator(world, server, law);
     }
 
@@ -54,25 +53,15 @@ public final class DiskSimulation implements AutoCloseable {
 
     static SimulationResult run(final SimulationOptions options, final DiskMistake mistake) {
         try (DiskSimulation simulation = new DiskSimulation(options, mistake)) {
-            final List<String> violations = new ArrayList<>();
-            try {
-                simulation.runSteps(options.steps());
-                simulation.heal();
-                simulation.server.checkReplay();
-            } catch (final InvariantBroken broken) {
-                violations.add("step " + simulation.step + ": " + broken.text());
-            } catch (final InvariantViolation broken) {
-                violations.add("step " + simulation.step + ": S9: " + broken);
-            } catch (final RuntimeException thrown) {
-                violations.add("step " + simulation.step + ": " + Simulation.exception(thrown));
-            }
+            final List<String> violations =
+                    Simulation.violations(() -> simulation.runAll(options.steps()), () -> simulation.step);
             return new SimulationResult(
                     options.seed(),
                     simulation.step,
                     simulation.world.faults.counts(),
                     simulation.world.seen.counts(),
                     simulation.operator.placed(),
-                    List.copyOf(violations),
+                    violations,
                     simulation.server.engine().stateHash());
         }
     }
@@ -82,7 +71,7 @@ public final class DiskSimulation implements AutoCloseable {
         server.close();
     }
 
-    private void runSteps(final int steps) {
+    private void runAll(final int steps) {
         operator.configure();
         while (step < steps) {
             step++;
@@ -93,6 +82,8 @@ public final class DiskSimulation implements AutoCloseable {
                 server.engine().verify();
             }
         }
+        heal();
+        server.checkReplay();
     }
 
     private void injectFaults() {
@@ -146,7 +137,11 @@ public final class DiskSimulation implements AutoCloseable {
         return places;
     }
 
-    private void onKeptAlive(final Connection session, final int chunk) {
+    private void onAccepted(final Connection session, final byte[] frame) {
+        if (Replied.templateId(frame) != KeepAliveDecoder.TEMPLATE_ID) {
+            return;
+        }
+        final int chunk = RestorableServer.chunkOfKeepAlive(frame);
         for (final Bay bay : machines.bays()) {
             if (bay.speaksOver(session)) {
                 server.places().stream()

@@ -27,7 +27,7 @@ final class Hostile {
     void attack() {
         final SimulatedExtentManager em = ems.get(world.below(ems.size()));
         final SimulatedChunk chunk = fleet.any();
-        switch (world.below(10)) {
+        switch (world.below(12)) {
             case 0 -> attack("hostile reservation", frames.reservation(em.id(), em.incarnation()));
             case 1 -> attack("hostile delta", frames.delta(em.id(), em.incarnation(), chunk.id()));
             case 2 -> attack("hostile give-back", frames.giveBack(em.id(), em.incarnation(), chunk.id()));
@@ -35,6 +35,8 @@ final class Hostile {
             case 4 -> attack("hostile keepalive", frames.keepAlive(chunk.id(), chunk.incarnation()));
             case 5 -> attack("hostile setting", frames.setting());
             case 6 -> attack("hostile reposition", frames.reposition(em.id(), em.incarnation(), chunk.id()));
+            case 10 -> attack("hostile spread report", frames.spreadReport(em.id(), em.incarnation()));
+            case 11 -> attack("hostile stop check", frames.stopCheck());
             case 7, 8 -> attackWithStaleVersion(em);
             default -> {
                 world.faults.add("broken frame");

@@ -1,5 +1,6 @@
 package io.stowage.sim.simulation;
 
+import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.FreeForAllocationEncoder;
@@ -7,11 +8,13 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForAllocationEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.SpaceDeltaEncoder;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
@@ -138,6 +141,34 @@ final class HostileFrames {
         clear();
         address(Blank.message(encoder, buffer, messageHeader).header(), Role.OPERATOR, 0, 0);
         encoder.value(world.chance(500) ? -1 : Long.MAX_VALUE).key(ConfigKey.HEADROOM_NEW_PPM);
+        return frame(encoder.encodedLength());
+    }
+
+    byte[] spreadReport(final int em, final long incarnation) {
+        final ReportSpreadEncoder encoder = new ReportSpreadEncoder();
+        final int fault = world.below(5);
+        clear();
+        address(Blank.message(encoder, buffer, messageHeader).header(), Role.EXTENT_MANAGER, em, incarnation);
+        encoder.safetyVersion(fault == 0 ? 0 : fault == 1 ? FAR_VERSION : 1)
+                .rowsCount(1)
+                .next()
+                .pool(fault == 2 ? 77 : 0)
+                .tier(fault == 3 ? Tier.NULL_VAL : Tier.CAPACITY);
+        encoder.checksCount(1).next().check((short) (fault == 4 ? Byte.SIZE : 0));
+        return frame(encoder.encodedLength());
+    }
+
+    byte[] stopCheck() {
+        final CheckStopEncoder encoder = new CheckStopEncoder();
+        final int fault = world.below(8);
+        clear();
+        address(Blank.message(encoder, buffer, messageHeader).header(), fault == 0 ? Role.CHUNK : Role.OPERATOR, 0, 0);
+        encoder.owner(fault == 1 ? 0 : 1)
+                .durationMs(fault == 2 ? -1 : fault == 3 ? Long.MAX_VALUE : 1_000)
+                .domain(fault == 4 ? 60_000 : 0)
+                .mode(fault == 5 ? StopMode.NULL_VAL : StopMode.HOLD)
+                .holder(fault == 6 ? "\n" : "operator");
+        encoder.nodesCount(1).next().node(fault == 7 ? 60_000 : 1);
         return frame(encoder.encodedLength());
     }
 

@@ -22,15 +22,30 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Network {
     private static final int MAX_FRAME_LENGTH = 8 * 1024;
     private static final long NS_PER_MS = 1_000_000;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final World world;
     private final ReportDamage damage;
     private final List<Connection> connections = new ArrayList<>();
     private long lastSessionId;
+    private long reliableSinceNs = NEVER;
 
     Network(final World world) {
         this.world = world;
         damage = new ReportDamage(world);
+    }
+
+    /** While it is reliable, no frame is lost, doubled, pushed back or delayed by more than 80 ms. */
+    void reliable(final boolean isReliable) {
+        reliableSinceNs = isReliable ? Math.min(reliableSinceNs, world.nowNs()) : NEVER;
+    }
+
+    boolean isReliableSince(final long timeNs) {
+        return reliableSinceNs <= timeNs;
+    }
+
+    private boolean fault(final String kind, final int perMille) {
+        return world.fault(kind, perMille) && reliableSinceNs == NEVER;
     }
 
     Connection open(final Role role, final int owner) {
@@ -51,7 +66,7 @@ final class Network {
                 if (connection.isCut()) {
                     return OfferCode.NOT_CONNECTED;
                 }
-                if (world.fault("back pressure", 10)) {
+                if (fault("back pressure", 10)) {
                     world.faults.add("back pressure");
                     return OfferCode.BACK_PRESSURED;
                 }
@@ -126,12 +141,12 @@ final class Network {
     }
 
     private void transmit(final ArrayDeque<Connection.Packet> stream, final byte[] frame) {
-        if (world.fault("frame lost", 8)) {
+        if (fault("frame lost", 8)) {
             world.faults.add("frame lost");
             return;
         }
         enqueue(stream, frame);
-        if (world.fault("frame doubled", 12)) {
+        if (fault("frame doubled", 12)) {
             world.faults.add("frame doubled");
             enqueue(stream, world.makes(Mistake.FREE_TWICE) ? asAnother(frame) : frame);
         }
@@ -144,7 +159,7 @@ final class Network {
     }
 
     private long delayNs() {
-        if (world.fault("long delay", 10)) {
+        if (fault("long delay", 10)) {
             world.faults.add("long delay");
             return world.between(500, 4_000) * NS_PER_MS;
         }

@@ -22,15 +22,15 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ObjIntConsumer;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** The real engine behind a log that is copied, put back and lost. No twin follows it: it is for {@link DiskSimulation}. */
+/** The real engine behind a log that is copied, put back and lost. No twin follows it: it is for {@link DiskSimulation} and {@link SafetySimulation}. */
 final class RestorableServer implements ScenarioTarget, ReplySink {
-    private static final Limits LIMITS = new Limits(64, 128, 2, 256, 2, 512, 512, 64);
+    private static final Limits LIMITS = new Limits(64, 128, 2, 256, SafetySimulation.EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;
     private static final long TICK_INTERVAL_NS = 500_000_000;
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
@@ -43,7 +43,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     private final World world;
     private final Network network;
     private final DiskMistake mistake;
-    private final ObjIntConsumer<Connection> keptAlive;
+    private final BiConsumer<Connection, byte[]> accepted;
     private final EngineView view = new EngineView(frame -> call(HOST, frame));
     private final List<Copy> copies = new ArrayList<>();
     private final byte[] hostEntry = new byte[64];
@@ -58,11 +58,11 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
             final World world,
             final Network network,
             final DiskMistake mistake,
-            final ObjIntConsumer<Connection> keptAlive) {
+            final BiConsumer<Connection, byte[]> accepted) {
         this.world = world;
         this.network = network;
         this.mistake = mistake;
-        this.keptAlive = keptAlive;
+        this.accepted = accepted;
         journal = new Journal(LIMITS, mistake == DiskMistake.OLD_RULES ? RulesLevel.V0_2 : RulesLevel.NEWEST);
         engine = journal.fromZero();
         startCluster();
@@ -197,7 +197,13 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
 
     @Override
     public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-        // The law asks the engine itself, at every step.
+        for (final Connection session : role == Role.EXTENT_MANAGER ? network.connections() : List.<Connection>of()) {
+            if (session.role == role && (id == 0 || id == session.owner)) {
+                final byte[] event = new byte[length];
+                buffer.getBytes(offset, event);
+                network.reply(session, event);
+            }
+        }
     }
 
     @Override
@@ -208,16 +214,25 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     private void receive(final Connection session, final byte[] frame) {
         final List<EngineView.PlaceRow> before = places;
         final byte[] answer = call(session.sessionId, frame);
+        if (answer.length == 0) {
+            return;
+        }
         network.reply(session, answer);
         if (Replied.templateId(answer) == KeepAliveReplyDecoder.TEMPLATE_ID && Replied.isOk(answer)) {
-            final KeepAliveDecoder keepAlive =
-                    new KeepAliveDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
-            final int chunk = (int) keepAlive.chunk();
+            final int chunk = chunkOfKeepAlive(frame);
             if (before.stream().anyMatch(place -> place.chunk() == chunk && place.isAlive())) {
                 places = before;
             }
-            keptAlive.accept(session, chunk);
         }
+        if (Replied.isOk(answer)) {
+            accepted.accept(session, frame);
+        }
+    }
+
+    static int chunkOfKeepAlive(final byte[] frame) {
+        return (int) new KeepAliveDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder())
+                .chunk();
     }
 
     private void open(final long hash) {

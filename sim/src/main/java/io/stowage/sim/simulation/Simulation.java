@@ -13,6 +13,7 @@ import io.stowage.engine.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,19 +69,28 @@ public final class Simulation implements AutoCloseable {
     /** Runs one simulation and keeps what the engine took. */
     public static RecordedRun record(final SimulationOptions options) {
         try (Simulation simulation = new Simulation(options)) {
-            final List<String> violations = new ArrayList<>();
-            try {
-                simulation.runSteps();
-                simulation.heal();
-                simulation.server.checkReplay();
-            } catch (final InvariantBroken broken) {
-                violations.add("step " + simulation.step + ": " + broken.text());
-            } catch (final InvariantViolation broken) {
-                violations.add("step " + simulation.step + ": S9: " + broken);
-            } catch (final RuntimeException thrown) {
-                violations.add("step " + simulation.step + ": " + exception(thrown));
-            }
+            final List<String> violations = violations(
+                    () -> {
+                        simulation.runSteps();
+                        simulation.heal();
+                        simulation.server.checkReplay();
+                    },
+                    () -> simulation.step);
             return new RecordedRun(simulation.result(violations), List.copyOf(simulation.server.log()));
+        }
+    }
+
+    /** Runs a history; returns the violation that ended it, if any. */
+    static List<String> violations(final Runnable history, final IntSupplier step) {
+        try {
+            history.run();
+            return List.of();
+        } catch (final InvariantBroken broken) {
+            return List.of("step " + step.getAsInt() + ": " + broken.text());
+        } catch (final InvariantViolation broken) {
+            return List.of("step " + step.getAsInt() + ": S9: " + broken);
+        } catch (final RuntimeException thrown) {
+            return List.of("step " + step.getAsInt() + ": " + exception(thrown));
         }
     }
 

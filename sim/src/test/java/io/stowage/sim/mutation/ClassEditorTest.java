@@ -65,7 +65,7 @@ class ClassEditorTest {
 
         // when
         final String violation =
-                FaultyEngineLoader.open("nothing", List.of(same)).firstViolation(5, 400);
+                FaultyEngineLoader.open("nothing", Law.S1, List.of(same)).firstViolation(5, 400);
 
         // then
         assertThat(violation).isEqualTo(FaultyRun.NO_VIOLATION);

@@ -3,6 +3,7 @@ package io.stowage.sim.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.sim.simulation.SafetySimulation;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -66,6 +67,32 @@ class DeclaredFaultsTest {
                 .allSatisfy(result ->
                         assertThat(alone(result)).isEqualTo(result.fault().law().name()));
         assertThat(told).isEqualTo(results);
+    }
+
+    @ParameterizedTest
+    @MethodSource("safetyFaults")
+    @Tag("sized")
+    void shouldFindEveryFaultOfSafety(final String name) {
+        // given
+        final Fault fault = MutationCheck.fault(name);
+
+        // when
+        final List<MutationResult> results =
+                new MutationCheck(200, SafetySimulation.STEPS).run(List.of(fault), _ -> {});
+
+        // then
+        assertThat(alone(results.getFirst())).isEqualTo(fault.law().name());
+    }
+
+    /** The ordinary build runs one fault of the engine and one of the SDK for each law. */
+    static Stream<String> safetyFaults() {
+        return Boolean.getBoolean("tests.long")
+                ? names().filter(name -> MutationCheck.fault(name).law().isOfSafety())
+                : Stream.of(
+                        "survival-outlives-chunk",
+                        "one-shard-suffices",
+                        "refused-hold-stays",
+                        "unverified-disk-trusted");
     }
 
     @Test

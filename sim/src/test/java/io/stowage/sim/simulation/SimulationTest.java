@@ -98,6 +98,8 @@ class SimulationTest {
                 "hostile reposition",
                 "hostile reservation",
                 "hostile setting",
+                "hostile spread report",
+                "hostile stop check",
                 "impossible width in a report",
                 "isolation",
                 "journal tail torn",

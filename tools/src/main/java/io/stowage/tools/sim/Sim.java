@@ -4,6 +4,7 @@ import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.MutationCheck;
 import io.stowage.sim.simulation.DiskSimulation;
 import io.stowage.sim.simulation.Mistake;
+import io.stowage.sim.simulation.SafetySimulation;
 import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.tools.OptionFigures;
@@ -64,7 +65,7 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--steps",
             paramLabel = "N",
-            description = "Steps of work and faults of each seed. Default: 20000, with --disks 400.")
+            description = "Steps of work and faults of each seed. Default: 20000, with --disks 400, with --safety 800.")
     private int steps = STEPS;
 
     @Option(
@@ -74,7 +75,17 @@ public final class Sim implements Callable<Integer> {
                             + " copies of the state put back. No segment may be looked for on the wrong disk.")
     private boolean disks;
 
-    @Option(names = "--chunks", paramLabel = "N", description = "Chunks, two a node. Default: 10.")
+    @Option(
+            names = "--safety",
+            description =
+                    "Histories of what the data survives: extent managers report their spread and answer stop checks."
+                            + " No survival claim may exceed the truth, and no stop check may say yes wrongly.")
+    private boolean safety;
+
+    @Option(
+            names = "--chunks",
+            paramLabel = "N",
+            description = "Chunks, two a node. Default: 10; with --safety 18, one to three a node.")
     private int chunks = SimulationOptions.CHUNKS;
 
     @Option(names = "--ems", paramLabel = "N", description = "Extent managers. Default: 3.")
@@ -127,11 +138,13 @@ public final class Sim implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
-        if (disks && !spec.commandLine().getParseResult().hasMatchedOption("--steps")) {
-            steps = DiskSimulation.STEPS;
-        }
         if (disks) {
+            steps = isGiven("--steps") ? steps : DiskSimulation.STEPS;
             checkDisks();
+        } else if (safety) {
+            steps = isGiven("--steps") ? steps : SafetySimulation.STEPS;
+            chunks = isGiven("--chunks") ? chunks : SafetySimulation.CHUNKS;
+            checkSafety();
         }
         final Terminal terminal = Stowage.of(spec).terminal();
         final int workers = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
@@ -140,7 +153,11 @@ public final class Sim implements Callable<Integer> {
             return new MutationReport(terminal, json, most, steps).run(faults(), workers, shrinks && fault != null);
         }
         final SimReport report = new SimReport(
-                terminal, json, shrinks && !disks, this::options, disks ? DiskSimulation::run : Simulation::run);
+                terminal,
+                json,
+                shrinks && !disks && !safety,
+                this::options,
+                disks ? DiskSimulation::run : safety ? SafetySimulation::run : Simulation::run);
         if (seeds == null && swarmMinutes == null) {
             return report.one(firstSeed(), seed == null);
         }
@@ -211,15 +228,40 @@ public final class Sim implements Callable<Integer> {
     }
 
     private void checkDisks() {
-        for (final String option : List.of("--mutations", "--fault", "--mistake", "--ems")) {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw wrong(option + " is for histories of space; leave it out, or --disks");
-            }
+        if (safety) {
+            throw wrong("--disks and --safety are different kinds of history; leave one out");
         }
+        refuseWith("--disks", List.of("--mutations", "--fault", "--mistake", "--ems"));
         if (steps > DiskSimulation.STEPS_MAX || chunks > DiskSimulation.CHUNKS_MAX) {
             throw wrong("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and " + DiskSimulation.CHUNKS_MAX
                     + " chunks; run more seeds instead");
         }
+    }
+
+    private void checkSafety() {
+        if (mutations || fault != null) {
+            throw wrong("each fault chooses its kind of history; leave out --safety");
+        }
+        refuseWith("--safety", List.of("--mistake"));
+        if (steps > SafetySimulation.STEPS_MAX
+                || chunks > SafetySimulation.CHUNKS_MAX
+                || ems > SafetySimulation.EMS_MAX) {
+            throw wrong(
+                    "--safety takes at most " + SafetySimulation.STEPS_MAX + " steps, " + SafetySimulation.CHUNKS_MAX
+                            + " chunks and " + SafetySimulation.EMS_MAX + " extent managers; run more seeds instead");
+        }
+    }
+
+    private void refuseWith(final String kind, final List<String> options) {
+        for (final String option : options) {
+            if (isGiven(option)) {
+                throw wrong(option + " is for histories of space; leave it out, or " + kind);
+            }
+        }
+    }
+
+    private boolean isGiven(final String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private void checkMutations() {

@@ -1,0 +1,151 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/** What extents survive, by trying every failure. It takes the topology from the operator's commands, and the state of the chunks from the server. */
+final class FleetOracle {
+    static final List<String> LEVELS = List.of("chunks", "nodes", "bricks", "racks", "zones");
+    static final int MOST_LOSSES = 3;
+
+    /** One chunk. Its domains are named by their paths, in the order of {@link #LEVELS}. */
+    record ChunkFacts(
+            int id,
+            int node,
+            int pool,
+            List<String> domains,
+            long incarnation,
+            Health health,
+            AdminState adminState,
+            Isolation isolation) {
+        boolean isReachable() {
+            return health == Health.HEALTHY || health == Health.WARNING;
+        }
+
+        boolean isInMaintenance() {
+            return isolation == Isolation.MAINTENANCE;
+        }
+
+        boolean isInService() {
+            return isReachable() && !isInMaintenance();
+        }
+    }
+
+    /** By id, from 1 on. */
+    private final List<ChunkFacts> chunks;
+
+    private final IdentityHashMap<ExtentRecord, int[]> survival = new IdentityHashMap<>();
+
+    FleetOracle(final List<ChunkFacts> chunks) {
+        this.chunks = chunks;
+    }
+
+    List<ChunkFacts> chunks() {
+        return chunks;
+    }
+
+    ChunkFacts chunk(final int id) {
+        return chunks.get(id - 1);
+    }
+
+    /** How many domains of a level may fail at once, whichever they are; at most {@link #MOST_LOSSES}. */
+    int survives(final ExtentRecord extent, final int level) {
+        return survival.computeIfAbsent(extent, this::tryAllLosses)[level];
+    }
+
+    private int[] tryAllLosses(final ExtentRecord extent) {
+        final int[] losses = new int[LEVELS.size()];
+        final int width = extent.kind().width();
+        final int copies = copies(extent);
+        for (int level = 0; level < losses.length; level++) {
+            final int[] sameDomain = new int[width];
+            for (int i = 0; i < width * width; i++) {
+                sameDomain[i / width] |=
+                        meet(extent.chunk(i / width), extent.chunk(i % width), level) ? 1 << (i % width) : 0;
+            }
+            losses[level] = MOST_LOSSES;
+            // Each subset of the segments stands for the failure of their domains.
+            for (int failed = 0; failed < 1 << width; failed++) {
+                int left = copies;
+                for (int i = 0; i < width; i++) {
+                    left &= (failed & (1 << i)) == 0 ? -1 : ~sameDomain[i];
+                }
+                if (Integer.bitCount(left) < extent.kind().needed()) {
+                    losses[level] = Math.clamp(Integer.bitCount(failed) - 1, 0, losses[level]);
+                }
+            }
+        }
+        return losses;
+    }
+
+    /** Whether an extent can be read, has a copy on these nodes, and {@link #isServedWithout} them is false. */
+    boolean dependsOn(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
+        final int copies = copies(extent);
+        return (copies
+                                & select(
+                                        extent,
+                                        i -> nodes.contains(
+                                                chunk(extent.chunk(i)).node())))
+                        != 0
+                && Integer.bitCount(copies) >= extent.kind().needed()
+                && !isServedWithout(extent, nodes, seesWipes);
+    }
+
+    /**
+     * Whether an extent can be read from the chunks that are in service on other nodes.
+     *
+     * @param seesWipes a segment is missing if it was wiped in a restart that the server has seen, whatever the table says.
+     */
+    boolean isServedWithout(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
+        final int left = select(extent, i -> {
+            final ChunkFacts chunk = chunk(extent.chunk(i));
+            final long wipedIn = extent.parts().get(i).wipedIn;
+            final boolean isWiped = seesWipes && wipedIn != 0 && wipedIn <= chunk.incarnation();
+            return !extent.isStale(i) && !isWiped && chunk.isInService() && !nodes.contains(chunk.node());
+        });
+        return Integer.bitCount(left) >= extent.kind().needed();
+    }
+
+    /** Whether a segment would share a domain with fewer siblings at one level, and with more at none, on another chunk. */
+    boolean spreadsBetter(final ExtentRecord extent, final int index, final int destination) {
+        boolean isBetter = false;
+        for (int level = 0; level < LEVELS.size(); level++) {
+            final int now = siblings(extent, index, extent.chunk(index), level);
+            final int then = siblings(extent, index, destination, level);
+            if (then > now) {
+                return false;
+            }
+            isBetter |= then < now;
+        }
+        return isBetter;
+    }
+
+    /** How many other segments a segment would meet in the domain of a chunk. */
+    int siblings(final ExtentRecord extent, final int index, final int chunk, final int level) {
+        return Integer.bitCount(select(extent, i -> i != index && meet(extent.chunk(i), chunk, level)));
+    }
+
+    private boolean meet(final int one, final int other, final int level) {
+        return Objects.equals(
+                chunk(one).domains.get(level), chunk(other).domains.get(level));
+    }
+
+    /** A bit for each segment that is current and reachable. */
+    private int copies(final ExtentRecord extent) {
+        return select(extent, i -> !extent.isStale(i) && chunk(extent.chunk(i)).isReachable());
+    }
+
+    private static int select(final ExtentRecord extent, final IntPredicate test) {
+        int bits = 0;
+        for (int i = 0; i < extent.kind().width(); i++) {
+            bits |= test.test(i) ? 1 << i : 0;
+        }
+        return bits;
+    }
+}

@@ -1,0 +1,27 @@
+package io.stowage.sim.simulation;
+
+import java.util.concurrent.TimeUnit;
+
+/** When the server must know of a change that has made an extent less safe: after three round trips, if the network works. */
+final class ReportDeadline {
+    /** A frame takes at most 80 ms, and waits at most a step of 100 ms for its receiver. */
+    private static final long ROUND_TRIPS_NS = TimeUnit.MILLISECONDS.toNanos(3 * 2 * 180);
+
+    /** Longer than any frame is delayed, or a lost one awaited. */
+    private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(7);
+
+    private final World world;
+    private final Network network;
+
+    ReportDeadline(final World world, final Network network) {
+        this.world = world;
+        this.network = network;
+    }
+
+    /** Whether a current report of an extent manager has to account for an extent as it is now. */
+    boolean isDue(final ExtentApplication em, final ExtentRecord extent) {
+        return world.nowNs() - extent.changedNs() > ROUND_TRIPS_NS
+                && network.isReliableSince(world.nowNs() - RECOVERY_NS)
+                && em.isConnectedSince(world.nowNs() - 3 * ROUND_TRIPS_NS);
+    }
+}

@@ -1,0 +1,220 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.sim.scenario.ScenarioRunner;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/** The nodes and storage daemons of a {@link SafetySimulation}, and the commands that configure them. Their frames bypass the network. */
+final class SafetyFleet {
+    private static final long KEEPALIVE_NS = TimeUnit.MILLISECONDS.toNanos(600);
+    private static final long LARGE_BYTES = 64 * ExtentRecord.SEGMENT_BYTES;
+    private static final long SMALL_BYTES = 4 * ExtentRecord.SEGMENT_BYTES;
+
+    private static final class Daemon {
+        private int id;
+        private int node;
+        private String address = "";
+        private long capacityBytes;
+        private boolean hasPerformanceTier;
+        private long incarnation = 1;
+        private long upAtNs;
+        private long keepAliveAtNs;
+        private List<String> domains = List.of();
+        private List<String> domainsInBackup = List.of();
+    }
+
+    final BlockingQueries queries = BlockingQueries.over(this::ask);
+
+    private final World world;
+    private final RestorableServer server;
+    private final ScenarioRunner lines;
+    private final List<Daemon> daemons = new ArrayList<>();
+    private final KeepAliveWriter keepAlive = new KeepAliveWriter();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final int zones;
+    private final int racks;
+    private int nodes;
+    private boolean mayShareNodes;
+    private FleetOracle oracle = new FleetOracle(List.of());
+
+    SafetyFleet(final World world, final RestorableServer server) {
+        this.world = world;
+        this.server = server;
+        lines = new ScenarioRunner(server);
+        zones = 1 + world.below(3);
+        racks = 1 + world.below(3);
+    }
+
+    /** Registers nodes of one to three chunks, and sets times that make much happen in a minute. */
+    void start(final int chunks) {
+        set("CHUNK_SESSION_TIMEOUT_MS", 1_500);
+        set("RECOVER_DELAY_MS", 2_000);
+        set("MASS_FAILURE_HOLD_MS", 2_000);
+        set("EM_SESSION_TIMEOUT_MS", 5_000);
+        set("COPY_DEADLINE_MS", 3_000);
+        set("TOPOLOGY_STABLE_MS", 1_000);
+        set("BALANCE_PERIOD_MS", 2_000);
+        allowSharedNodes(world.chance(300));
+        give("createPool", "'name':'second'");
+        while (daemons.size() < chunks) {
+            nodes++;
+            final String ip = "'10.0.0." + nodes + "'";
+            give("registerNode", "'name':'n" + nodes + "','dataIp':" + ip + ",'zone':'z0','rack':'r0'");
+            for (int port = 1 + world.below(3); port > 0 && daemons.size() < chunks; port--) {
+                final Daemon daemon = new Daemon();
+                daemon.address = "'ip':" + ip + ",'port':" + port + (world.chance(300) ? ",'pool':'second'" : "");
+                give("registerChunk", daemon.address);
+                daemons.add(daemon);
+                daemon.id = daemons.size();
+                daemon.node = nodes;
+                daemon.capacityBytes = world.chance(100) ? SMALL_BYTES : LARGE_BYTES;
+                daemon.hasPerformanceTier = world.chance(500);
+                // Some join when the data is written already.
+                daemon.upAtNs = world.chance(100) ? TimeUnit.SECONDS.toNanos(world.below(30)) : 0;
+            }
+            moveNode(nodes);
+        }
+    }
+
+    int anyNode() {
+        return 1 + world.below(nodes);
+    }
+
+    int anyChunk() {
+        return 1 + world.below(daemons.size());
+    }
+
+    boolean mayShareNodes() {
+        return mayShareNodes;
+    }
+
+    void allowSharedNodes(final boolean allowed) {
+        mayShareNodes = allowed;
+        set("MIN_SPREAD", allowed ? 0 : 1);
+    }
+
+    /** Assigns a node to any zone and rack, and to a brick or none. */
+    void moveNode(final int node) {
+        final String zone = "z" + world.below(zones);
+        final String rack = "r" + world.below(racks);
+        final String brick = world.chance(500) ? "" : "b" + world.below(2);
+        give("moveNode", "'node':" + node + ",'zone':'" + zone + "','rack':'" + rack + "','brick':'" + brick + "'");
+        for (final Daemon daemon : daemons) {
+            if (daemon.node == node) {
+                final String brickPath = brick.isEmpty() ? "n" + node : zone + rack + brick;
+                daemon.domains = List.of("c" + daemon.id, "n" + node, brickPath, zone + rack, zone);
+            }
+        }
+    }
+
+    void backUp() {
+        server.copy();
+        daemons.forEach(daemon -> daemon.domainsInBackup = daemon.domains);
+    }
+
+    /** Ten minutes later the server starts on the one backup, with the topology of that time. */
+    void restore() {
+        server.restore();
+        daemons.forEach(daemon -> daemon.domains = daemon.domainsInBackup);
+        allowSharedNodes(mayShareNodes);
+    }
+
+    /** Whether the daemon of a chunk serves reads and writes. The server learns that later. */
+    boolean isUp(final int chunk) {
+        return world.nowNs() >= daemons.get(chunk - 1).upAtNs;
+    }
+
+    /** Stops a daemon for a while; returns its next incarnation. */
+    long restart(final int chunk, final long downMs) {
+        final Daemon daemon = daemons.get(chunk - 1);
+        daemon.upAtNs = world.nowNs() + TimeUnit.MILLISECONDS.toNanos(downMs);
+        return ++daemon.incarnation;
+    }
+
+    void reboot(final Set<Integer> rebooted) {
+        final long downMs = world.between(200, 6_000);
+        daemons.stream().filter(daemon -> rebooted.contains(daemon.node)).forEach(daemon -> restart(daemon.id, downMs));
+    }
+
+    /** The keepalives of a daemon are lost for a while, though it serves. */
+    void silence(final int chunk) {
+        daemons.get(chunk - 1).keepAliveAtNs =
+                world.nowNs() + TimeUnit.MILLISECONDS.toNanos(world.between(1_500, 6_000));
+    }
+
+    void poll() {
+        for (final Daemon daemon : daemons) {
+            if (isUp(daemon.id) && world.nowNs() >= daemon.keepAliveAtNs) {
+                daemon.keepAliveAtNs = world.nowNs() + KEEPALIVE_NS;
+                keepAlive.wrap(buffer, daemon.id, -1).header().sender(daemon.id).incarnation(daemon.incarnation);
+                keepAlive.tier(Tier.CAPACITY, daemon.capacityBytes);
+                if (daemon.hasPerformanceTier) {
+                    keepAlive.tier(Tier.PERFORMANCE, daemon.capacityBytes);
+                }
+                final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength();
+                if (Replied.result(send(buffer, length, Role.CHUNK).byteArray()) == ResultCode.UNKNOWN_CHUNK) {
+                    // A restored server asks where each disk is.
+                    give(
+                            "registerChunk",
+                            daemon.address + ",'role':'CHUNK','sender':" + daemon.id + ",'incarnation':"
+                                    + daemon.incarnation);
+                }
+            }
+        }
+    }
+
+    /** The oracle for the present state of the server. */
+    FleetOracle oracle() {
+        final List<ChunkFacts> chunks = queries.readChunks(row -> new ChunkFacts(
+                (int) row.chunk(),
+                (int) row.node(),
+                (int) row.pool(),
+                daemons.get((int) row.chunk() - 1).domains,
+                row.incarnation(),
+                row.health(),
+                row.adminState(),
+                row.isolation()));
+        if (!chunks.equals(oracle.chunks())) {
+            oracle = new FleetOracle(chunks);
+        }
+        return oracle;
+    }
+
+    void give(final String command, final String fields) {
+        final String line = "{'command':'" + command + "'," + fields + '}';
+        final String reply = lines.runLine(line.replace('\'', '"'));
+        if (reply.contains("MALFORMED")) {
+            throw new InvariantBroken("protocol", line + ": " + reply);
+        }
+    }
+
+    private void set(final String key, final long value) {
+        give("setConfig", "'key':'" + key + "','value':" + value);
+    }
+
+    private DirectBuffer ask(final MutableDirectBuffer frame, final int length) {
+        return send(frame, length, Role.OPERATOR);
+    }
+
+    private DirectBuffer send(final MutableDirectBuffer frame, final int length, final Role role) {
+        new CommandHeaderEncoder()
+                .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                .clusterHigh(server.clusterHigh())
+                .clusterLow(server.clusterLow())
+                .role(role);
+        return server.exchange(frame, length);
+    }
+}

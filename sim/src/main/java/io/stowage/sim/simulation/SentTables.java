@@ -1,0 +1,55 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.frame.FrameSink;
+import io.stowage.codecs.EmHeartbeatDecoder;
+import io.stowage.codecs.ReportSpreadDecoder;
+import io.stowage.engine.Engine;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+
+/** The table of an extent manager as it was when it sent the last spread report and the last heartbeat that the server has accepted. */
+final class SentTables {
+    private final Map<ByteBuffer, Map<Long, ExtentRecord>> byFrame = new HashMap<>();
+    private Map<Long, ExtentRecord> atReport = Map.of();
+    private Map<Long, ExtentRecord> atHeartbeat = Map.of();
+
+    /** A sink that copies the table with each of these frames. */
+    FrameSink record(final FrameSink sink, final TreeMap<Long, ExtentRecord> table) {
+        return new FrameSink() {
+            @Override
+            public long offer(final DirectBuffer buffer, final int offset, final int length) {
+                final int templateId = Engine.templateId(buffer, offset, length);
+                if (templateId == ReportSpreadDecoder.TEMPLATE_ID || templateId == EmHeartbeatDecoder.TEMPLATE_ID) {
+                    final byte[] frame = new byte[length];
+                    buffer.getBytes(offset, frame);
+                    byFrame.put(ByteBuffer.wrap(frame), new TreeMap<>(table));
+                }
+                return sink.offer(buffer, offset, length);
+            }
+
+            @Override
+            public int maxFrameLength() {
+                return sink.maxFrameLength();
+            }
+        };
+    }
+
+    void onAccepted(final byte[] frame) {
+        if (Replied.templateId(frame) == ReportSpreadDecoder.TEMPLATE_ID) {
+            atReport = byFrame.getOrDefault(ByteBuffer.wrap(frame), Map.of());
+        } else {
+            atHeartbeat = byFrame.getOrDefault(ByteBuffer.wrap(frame), atHeartbeat);
+        }
+    }
+
+    Map<Long, ExtentRecord> atReport() {
+        return atReport;
+    }
+
+    Map<Long, ExtentRecord> atHeartbeat() {
+        return atHeartbeat;
+    }
+}

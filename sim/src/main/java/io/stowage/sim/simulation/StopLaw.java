@@ -1,0 +1,204 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopBasis;
+import io.stowage.codecs.StopMode;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** S14: no stop check says yes wrongly, at most one yes is held, a held yes stays true, and a hold leaves no maintenance behind. */
+final class StopLaw {
+    /** After this time without a request, a hold that got no yes is undone. */
+    private static final long UNCONFIRMED_MS = 35_000;
+
+    /** What has expired ends with the next tick. */
+    private static final long TICK_MS = 700;
+
+    private record ExtentOf(int em, long extent) {}
+
+    /** The nodes that the lock keeps in maintenance. */
+    private static final class Hold {
+        private final long owner;
+        private final Set<Integer> nodes;
+        private boolean isConfirmed;
+        private long untilMs;
+
+        /** The faults that the last yes knew of; -1 for an extent to which it does not apply. */
+        private final Map<ExtentOf, Integer> knownFaults = new HashMap<>();
+
+        /** The other chunks that have been in service since that yes. */
+        private final Set<Integer> served = new HashSet<>();
+
+        private Hold(final long owner, final Set<Integer> nodes) {
+            this.owner = owner;
+            this.nodes = new TreeSet<>(nodes);
+        }
+    }
+
+    private final World world;
+    private final List<ExtentApplication> ems;
+    private final ReportDeadline deadline;
+
+    /** The end of the maintenance that operators have set themselves, by node. */
+    private final Map<Integer, Long> ownMaintenance = new HashMap<>();
+
+    private @Nullable Hold hold;
+
+    StopLaw(final World world, final List<ExtentApplication> ems, final ReportDeadline deadline) {
+        this.world = world;
+        this.ems = ems;
+        this.deadline = deadline;
+    }
+
+    /** An operator has set the maintenance of a node until a time, or has ended it with 0. */
+    void onMaintenance(final int node, final long untilMs) {
+        ownMaintenance.put(node, untilMs);
+        if (hold != null && untilMs == 0) {
+            hold.nodes.remove(node);
+            hold = hold.nodes.isEmpty() ? null : hold;
+        }
+    }
+
+    /** The server has carried out a request. */
+    void onResult(
+            final StopRequest request, final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
+        final boolean isYes = result.answer() == StopAnswer.YES;
+        if (isYes) {
+            checkYes(nodes, result, oracle);
+        }
+        final boolean locks = request.mode() == StopMode.LOCK || request.mode() == StopMode.HOLD;
+        final Hold before = hold;
+        if (before != null && before.owner != request.owner()) {
+            if (!locks) {
+                return;
+            }
+            require(
+                    !isPromised(before),
+                    "owner " + request.owner() + " got the lock while " + before.owner + " holds a yes");
+        }
+        hold = null;
+        if (request.mode() != StopMode.HOLD) {
+            return;
+        }
+        final Hold renewed = before != null && before.owner == request.owner() && before.nodes.equals(nodes)
+                ? before
+                : new Hold(request.owner(), nodes);
+        require(!result.held() || isYes || renewed.isConfirmed, "the nodes " + nodes + " are held without a yes");
+        require(result.held() || !(isYes || isPromised(renewed)), "the yes for the nodes " + nodes + " is not held");
+        if (result.held() || result.answer() == StopAnswer.PENDING) {
+            hold = renewed;
+            renewed.isConfirmed = result.held();
+            renewed.untilMs = world.timestampMs()
+                    + Math.min(request.durationMs(), result.held() ? Long.MAX_VALUE : UNCONFIRMED_MS);
+        }
+        if (isYes) {
+            remember(renewed, result, oracle);
+        }
+    }
+
+    private void checkYes(final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
+        for (final ExtentApplication em : ems) {
+            final boolean hasCounted = hasCounted(em, result);
+            for (final ExtentRecord extent : hasCounted ? em.sent.atReport().values() : List.<ExtentRecord>of()) {
+                if (oracle.dependsOn(extent, nodes, true)) {
+                    throw needed("yes", nodes, em, extent);
+                }
+            }
+            for (final ExtentRecord extent : em.table().values()) {
+                final ExtentRecord known = em.sent.atHeartbeat().get(extent.id());
+                final boolean mustBeKnown = hasCounted
+                        ? deadline.isDue(em, extent)
+                        : extent.faults() == (known == null ? 0 : known.faults());
+                if (mustBeKnown && oracle.dependsOn(extent, nodes, false)) {
+                    throw needed(hasCounted ? "a late yes" : "a yes without a count", nodes, em, extent);
+                }
+            }
+        }
+    }
+
+    private void remember(final Hold confirmed, final StopResult result, final FleetOracle oracle) {
+        confirmed.knownFaults.clear();
+        confirmed.served.clear();
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent :
+                    (hasCounted(em, result) ? em.sent.atReport() : em.sent.atHeartbeat()).values()) {
+                confirmed.knownFaults.put(
+                        new ExtentOf(em.id, extent.id()),
+                        oracle.isServedWithout(extent, confirmed.nodes, false) ? extent.faults() : -1);
+            }
+        }
+        checkHeld(confirmed, oracle);
+    }
+
+    private static boolean hasCounted(final ExtentApplication em, final StopResult result) {
+        return result.ems().stream().anyMatch(row -> row.em() == em.id && row.basis() == StopBasis.COUNTED);
+    }
+
+    private boolean isPromised(final Hold some) {
+        return some.isConfirmed && world.timestampMs() < some.untilMs;
+    }
+
+    /** After each step. */
+    void check(final FleetOracle oracle) {
+        final long nowMs = world.timestampMs();
+        for (final ChunkFacts chunk : oracle.chunks()) {
+            final long ownUntilMs = ownMaintenance.getOrDefault(chunk.node(), 0L);
+            final long heldUntilMs = hold != null && hold.nodes.contains(chunk.node()) ? hold.untilMs : 0;
+            final boolean isWanted = nowMs < ownUntilMs || (nowMs < heldUntilMs && hold != null && hold.isConfirmed);
+            if (chunk.isInMaintenance() ? nowMs > Math.max(ownUntilMs, heldUntilMs) + TICK_MS : isWanted) {
+                throw new InvariantBroken(
+                        "S14",
+                        "node " + chunk.node()
+                                + (isWanted ? " has left its maintenance early" : " was left in maintenance"));
+            }
+        }
+        if (hold != null && isPromised(hold)) {
+            world.seen.add("step under a held yes");
+            checkHeld(hold, oracle);
+        }
+    }
+
+    /** A fault ends the promise only for the extents that it hits. */
+    private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
+        for (final ChunkFacts chunk : oracle.chunks()) {
+            if (chunk.isInService()) {
+                confirmed.served.add(chunk.id());
+            }
+        }
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                final ExtentOf key = new ExtentOf(em.id, extent.id());
+                if (Arrays.stream(extent.chunks())
+                        .anyMatch(id -> confirmed.served.contains(id)
+                                && !oracle.chunk(id).isInService())) {
+                    confirmed.knownFaults.put(key, -1);
+                } else if (extent.faults() == confirmed.knownFaults.getOrDefault(key, 0)
+                        && oracle.dependsOn(extent, confirmed.nodes, false)) {
+                    throw needed("a held yes", confirmed.nodes, em, extent);
+                }
+            }
+        }
+    }
+
+    private static InvariantBroken needed(
+            final String answer, final Set<Integer> nodes, final ExtentApplication em, final ExtentRecord extent) {
+        return new InvariantBroken(
+                "S14",
+                answer + " for the nodes " + nodes + ", but extent manager " + em.id + " needs them for " + extent);
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new InvariantBroken("S14", otherwise);
+        }
+    }
+}

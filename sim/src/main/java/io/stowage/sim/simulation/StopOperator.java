@@ -1,0 +1,102 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An operator who checks, locks and holds sets of nodes through the SDK, reboots what is held, and releases it or dies. */
+final class StopOperator {
+    private static final List<StopMode> MODES =
+            List.of(StopMode.CHECK, StopMode.CHECK, StopMode.LOCK, StopMode.HOLD, StopMode.HOLD, StopMode.HOLD);
+
+    private final World world;
+    private final SafetyFleet fleet;
+    private final StopLaw law;
+    private long owner;
+    private @Nullable StopRequest request;
+
+    /** The level and the path of the domain that the request names; no path without one. */
+    private int level;
+
+    private String domain = "";
+
+    StopOperator(final World world, final SafetyFleet fleet, final StopLaw law) {
+        this.world = world;
+        this.fleet = fleet;
+        this.law = law;
+        owner = world.between(1, 1L << 62);
+    }
+
+    void poll() {
+        if (request == null && world.chance(40)) {
+            request = anyRequest();
+        }
+        final StopRequest asked = request;
+        if (asked == null || !world.chance(400)) {
+            return;
+        }
+        final Set<Integer> nodes = new TreeSet<>(asked.nodes());
+        fleet.oracle().chunks().stream()
+                .filter(chunk -> chunk.domains().get(level).equals(domain))
+                .forEach(chunk -> nodes.add(chunk.node()));
+        final StopResult result = send(asked, nodes);
+        if (result.held() && world.strikes("held nodes rebooted", 20)) {
+            fleet.reboot(nodes);
+        }
+        final boolean goesOn = result.answer() == StopAnswer.PENDING || result.answer() == StopAnswer.YES;
+        if (world.strikes("operator died", 8)) {
+            owner = world.between(1, 1L << 62);
+            request = null;
+        } else if (world.chance(result.held() || result.answer() == StopAnswer.PENDING ? 40 : goesOn ? 150 : 700)) {
+            request = world.chance(300) ? anyRequest() : null;
+            if (request == null) {
+                send(StopRequest.release(owner), Set.of());
+            }
+        }
+    }
+
+    private StopResult send(final StopRequest asked, final Set<Integer> nodes) {
+        final StopResult result = fleet.queries.safety().checkStop(asked);
+        if (!result.outcome().isOk()) {
+            count("stop refused: ", result.outcome().reason());
+            return result;
+        }
+        law.onResult(asked, nodes, result, fleet.oracle());
+        if (asked.mode() != StopMode.RELEASE) {
+            count(result.held() ? "stop held: " : "stop: ", result.answer());
+            result.ems().forEach(em -> count("stop basis: ", em.basis()));
+        }
+        return result;
+    }
+
+    private void count(final String what, final Enum<?> value) {
+        world.seen.add(what + value.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    private StopRequest anyRequest() {
+        final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
+        level = 2 + world.below(3);
+        final int domainId = !world.chance(300)
+                ? 0
+                : fleet.queries
+                        .readChunks(row -> (int) (level == 2 ? row.brick() : level == 3 ? row.rack() : row.zone()))
+                        .get(chunk.id() - 1);
+        domain = domainId == 0 ? "" : chunk.domains().get(level);
+        final int nodes = (domainId == 0 ? 1 : 0) + (world.chance(400) ? 1 + world.below(2) : 0);
+        return new StopRequest(
+                owner,
+                MODES.get(world.below(MODES.size())),
+                world.chance(150) ? 50_000 : world.between(500, 6_000),
+                "operator",
+                domainId,
+                Stream.generate(fleet::anyNode).limit(nodes).toList());
+    }
+}

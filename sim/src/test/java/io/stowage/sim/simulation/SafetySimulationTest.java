@@ -1,0 +1,77 @@
+package io.stowage.sim.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** No survival claim exceeds the truth, and no stop check says yes wrongly. {@code DeclaredFaultsTest} shows that both laws can fail. */
+class SafetySimulationTest {
+    @Test
+    void shouldKeepTheLawsAndMeetEveryAnswer() {
+        assertThat(run(6))
+                .contains(
+                        "survival known",
+                        "survival not known",
+                        "survival checked for a late report",
+                        "stop: yes",
+                        "stop: no",
+                        "stop: not known",
+                        "stop held: yes",
+                        "step under a held yes",
+                        "stop refused: stop lock held",
+                        "stop basis: counted",
+                        "stop basis: inferred",
+                        "moved for spread",
+                        "rebuilt",
+                        "copy into maintenance failed",
+                        "wiped segment found",
+                        "missed write",
+                        "node moved",
+                        "operator died",
+                        "frame lost",
+                        "session cut");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldKeepTheLawsInThousandsOfHistories() {
+        assertThat(run(3_000))
+                .contains(
+                        "backup restored",
+                        "server restarted",
+                        "extent manager of another version",
+                        "held nodes rebooted",
+                        "stop basis: degraded",
+                        "stop basis: others unavailable",
+                        "stop basis: several segments",
+                        "stop basis: single segments",
+                        "stop basis: too old",
+                        "stop basis: unresponsive");
+    }
+
+    @Test
+    void shouldRepeatExactlyWithTheSameSeed() {
+        final SimulationOptions options = SafetySimulation.options(7).withSteps(200);
+
+        assertThat(SafetySimulation.run(options)).isEqualTo(SafetySimulation.run(options));
+    }
+
+    /** Requires that no history breaks a law, and returns what has occurred in them. */
+    private static Set<String> run(final int seeds) {
+        final List<SimulationResult> results = LongStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> SafetySimulation.run(SafetySimulation.options(seed)))
+                .toList();
+        final Set<String> occurred = new TreeSet<>();
+        for (final SimulationResult result : results) {
+            assertThat(result.violations()).as("seed %d", result.seed()).isEmpty();
+            occurred.addAll(result.faults().keySet());
+            occurred.addAll(result.seen().keySet());
+        }
+        return occurred;
+    }
+}
