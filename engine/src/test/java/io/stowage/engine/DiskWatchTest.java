@@ -264,7 +264,7 @@ class DiskWatchTest {
 
         for (final int worst : new int[] {3, 2, 1}) {
             assertThat(IntStream.of(1, 2, 3)
-                            .filter(chunk -> fixture.targets().get(chunk - 1) < fixture.held.get(chunk)))
+                            .filter(chunk -> fixture.targets().get(chunk - 1) < fixture.held.getOrDefault(chunk, 0)))
                     .containsExactly(worst);
             assertThat(moveOff(worst)).hasSize(10).doesNotContain(1, 2, 3, 4);
         }

@@ -267,4 +267,19 @@ class StopLockTest {
 
         assertThat(basisFor(1)).isEqualTo(StopBasis.SEVERAL_SEGMENTS);
     }
+
+    @Test
+    void shouldRememberThatADiskWithReservationsHasJoinedAnotherNode() {
+        fixture.hold(2, 0, 0, 0, 0, 0, 0);
+        fixture.reserve(EM, 2, Provision.THICK, 6, 1);
+        fixture.heartbeat(EM, _ -> {});
+        assertThat(basisFor(1)).isEqualTo(StopBasis.INFERRED);
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 1_000);
+        fixture.tick(2_000);
+
+        assertThat(fixture.registerChunk("10.0.0.1", 20_000, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.OK);
+
+        assertThat(fixture.chunk()).isEqualTo(2);
+        assertThat(basisFor(1)).isEqualTo(StopBasis.SEVERAL_SEGMENTS);
+    }
 }

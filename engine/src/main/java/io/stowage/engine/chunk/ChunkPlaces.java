@@ -3,11 +3,13 @@ package io.stowage.engine.chunk;
 import io.stowage.codecs.Health;
 import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -18,6 +20,7 @@ public final class ChunkPlaces {
 
     private final ChunkTable chunks;
     private final SafetyVersion safety;
+    private final ChunkSpaceTable space;
     private final NodeTable nodes;
     private final NodeHealthTable paths;
     private final ChunkStates states;
@@ -26,6 +29,7 @@ public final class ChunkPlaces {
     public ChunkPlaces(final Tables tables, final ChunkStates states, final IsolationCommands isolation) {
         chunks = tables.chunks;
         safety = tables.safety;
+        space = tables.chunkSpace;
         nodes = tables.nodes;
         paths = tables.nodeHealth;
         this.states = states;
@@ -74,7 +78,7 @@ public final class ChunkPlaces {
             nodes.addSilentChunks(chunks.node(chunk), -1);
             nodes.addSilentChunks(node, 1);
         }
-        if (node != chunks.node(chunk) && chunks.segments(chunk) > 0 && hasSegments(node)) {
+        if (node != chunks.node(chunk) && holdsAny(chunk) && holdsAnyOn(node)) {
             safety.allowSharedNodes();
         }
         leave(chunk);
@@ -83,9 +87,15 @@ public final class ChunkPlaces {
         join(command, chunk);
     }
 
-    private boolean hasSegments(final int node) {
+    /** Segments or reservations. */
+    private boolean holdsAny(final int chunk) {
+        return chunks.segments(chunk) > 0
+                || space.allocated(chunk, SpaceClass.CAPACITY) + space.allocated(chunk, SpaceClass.PERFORMANCE) > 0;
+    }
+
+    private boolean holdsAnyOn(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
-            if (chunks.segments(chunk) > 0) {
+            if (holdsAny(chunk)) {
                 return true;
             }
         }
