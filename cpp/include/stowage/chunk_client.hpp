@@ -56,6 +56,8 @@ struct Peer {
 struct DiskHealth {
     /// Bits of `warnings`, as in NVMe's critical warning. With any but kTemperature, the chunk's data is moved away.
     static constexpr std::uint8_t kSpareLow = 1, kTemperature = 2, kUnreliable = 4, kReadOnly = 8, kBackupFailed = 16;
+    /// Another bit of `warnings`: reads or writes have failed lately. It counts until keepalives have a latency again, and not this bit.
+    static constexpr std::uint8_t kIoErrors = 128;
 
     std::string name;                 ///< As in "nvme3n1"; the first 16 bytes are sent.
     std::uint32_t model = 0;          ///< Shared by disks whose latencies may be compared.

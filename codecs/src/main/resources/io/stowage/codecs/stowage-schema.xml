@@ -94,7 +94,7 @@
     </enum>
     <enum name="Ailment" encodingType="uint8" sinceVersion="3" description="Why the health score of a chunk is lowered">
       <validValue name="NONE" description="It is not">0</validValue>
-      <validValue name="FAILING" description="Its disk says that it fails">1</validValue>
+      <validValue name="FAILING" description="Its disk says that it fails, or has I/O errors">1</validValue>
       <validValue name="SLOW" description="Its disk is slow beside its like">2</validValue>
       <validValue name="LINK" description="The link of its node has less than half of its best speed">3</validValue>
       <validValue name="MEDIA_ERRORS" description="Its disk has had new media errors within a day">4</validValue>
@@ -358,7 +358,7 @@
       <validValue name="BALANCE_START_PPM" sinceVersion="3" description="Balance starts where a chunk is off its target by this share of its capacity, parts per million">30</validValue>
       <validValue name="BALANCE_END_PPM" sinceVersion="3" description="Balance ends when no chunk is off its target by more than this share of the target, parts per million">31</validValue>
       <validValue name="MODE_STAY_MS" sinceVersion="3" description="The least time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
-      <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks whose health score may be lowered at once, at least one chunk, parts per million; 0: poor disks are only reported">33</validValue>
+      <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks that are emptied at once for their health score, and beyond which worn and hot disks keep their full score; at least one chunk, parts per million; 0: poor disks are only reported">33</validValue>
       <validValue name="BALANCE_WAITS_FOR_RECOVERY" sinceVersion="4" description="1: no segment is moved for balance in a pool while rebuilds can make progress there; 0: balance runs beside them">34</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
@@ -582,7 +582,7 @@
     <field name="linkMegabits" id="27" type="uint32" sinceVersion="3" description="Speed of its node's link, Mb/s; 0: not known"/>
     <field name="linkBestMegabits" id="28" type="uint32" sinceVersion="3" description="The highest speed that this link has had, Mb/s"/>
     <field name="diskKelvin" id="29" type="uint16" sinceVersion="3" description="Temperature of the disk; 0: not known"/>
-    <field name="diskWarnings" id="30" type="uint8" sinceVersion="3" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed"/>
+    <field name="diskWarnings" id="30" type="uint8" sinceVersion="3" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed; and 64 the 4 is ATA's verdict, 128 reads or writes fail"/>
     <field name="diskSpareUsedPercent" id="31" type="uint8" sinceVersion="3" description="100 less the spare that is left"/>
     <field name="diskWearPercent" id="32" type="uint8" sinceVersion="3" description="Share of the rated endurance that is used; may exceed 100"/>
     <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="What the node calls the disk, as in nvme3n1"/>
@@ -1621,7 +1621,7 @@
       <field name="linkMegabits" id="9" type="uint32" description="Speed of its node's link, Mb/s; 0: not known"/>
       <field name="linkBestMegabits" id="10" type="uint32" description="The highest speed that this link has had, Mb/s"/>
       <field name="diskKelvin" id="11" type="uint16" description="Temperature of the disk; 0: not known"/>
-      <field name="diskWarnings" id="12" type="uint8" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed"/>
+      <field name="diskWarnings" id="12" type="uint8" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed; and 64 the 4 is ATA's verdict, 128 reads or writes fail"/>
       <field name="diskSpareUsedPercent" id="13" type="uint8" description="100 less the spare that is left"/>
       <field name="diskWearPercent" id="14" type="uint8" description="Share of the rated endurance that is used; may exceed 100"/>
       <field name="diskName" id="15" type="DeviceName" description="What the node calls the disk, as in nvme3n1"/>

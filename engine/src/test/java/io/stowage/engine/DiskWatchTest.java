@@ -33,11 +33,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets a lower health score, what comes of it, and when it is whole again. Each chunk is a node, and holds 100 segments at most. */
 class DiskWatchTest {
     private static final int FAST = 500;
     private static final short SPARE_LOW = 1;
+    private static final short IO_ERRORS = 128;
 
     private MoveFixture fixture = new MoveFixture();
 
@@ -293,6 +295,111 @@ class DiskWatchTest {
 
         assertThat(scores()).isEqualTo(Map.of(1, 0, 3, 100));
         assertThat(fixture.targets()).containsOnly(12.0);
+    }
+
+    @Test
+    void shouldTakeOneIoErrorForAFailureUntilReadsSucceedAgain() {
+        fleet(5, 0);
+        tell(1, disk -> disk.diskWarnings(IO_ERRORS));
+        tell(1, disk -> disk.diskName("sda"));
+        periods(1);
+        assertThat(scores()).isEqualTo(Map.of(1, 0));
+        periods(100);
+        assertThat(scores()).isEqualTo(Map.of(1, 0));
+
+        takes(1, FAST);
+        periods(7);
+        assertThat(scores()).isEqualTo(Map.of(1, 50));
+        assertThat(ailmentOf(1)).isEqualTo(Ailment.MEDIA_ERRORS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unmeasured", "silent on its disk", "busiest", "busiest and worn", "peers unmeasured"})
+    void shouldKeepTheScoreOfASlowDiskWithoutAComparison(final String how) {
+        fleet(6, 0);
+        takes(1, 100 * FAST);
+        periods(60);
+
+        switch (how) {
+            case "unmeasured" -> tell(1, disk -> disk.diskName("sda"));
+            case "silent on its disk" -> takes(1, 0);
+            case "busiest" -> tell(1, disk -> disk.diskLatencyMicros(100 * FAST).readIops(900));
+            case "busiest and worn" ->
+                tell(1, disk -> disk.diskLatencyMicros(100 * FAST).readIops(900).diskWearPercent((short) 100));
+            default -> IntStream.of(2, 3, 4).forEach(chunk -> takes(chunk, 0));
+        }
+        periods(100);
+        assertThat(scores()).isEqualTo(Map.of(1, 0));
+
+        tell(1, disk -> disk.diskLatencyMicros(FAST).readIops(900));
+        periods(6);
+        assertThat(scores()).as("as fast as its peers were").isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheVerdictOfADiskWhoseSmartCannotBeReadAnyMore() {
+        fleet(5, 0);
+        tell(1, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
+        periods(3);
+        takes(1, FAST);
+        periods(100);
+        assertThat(scores()).isEqualTo(Map.of(1, 0));
+
+        tell(1, disk -> disk.diskKelvin(300));
+        periods(6);
+        assertThat(scores()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, 100, 0, 0, WORN",
+        "4, 180, 1, 0, WORN",
+        "6, 100, 0, 0, TEMPERATURE",
+        "4, 99, 0, 0, FAILING",
+        "4, 100, 40, 0, FAILING",
+        "4, 100, 0, 1, FAILING",
+        "12, 100, 0, 0, FAILING",
+        "68, 100, 0, 0, FAILING"
+    })
+    void shouldTellAWornDiskFromAFailingOne(
+            final short warnings, final short wear, final short spareUsed, final int errors, final Ailment expected) {
+        fleet(5, 0);
+        tell(
+                1,
+                disk -> disk.diskWarnings(warnings)
+                        .diskWearPercent(wear)
+                        .diskSpareUsedPercent(spareUsed)
+                        .diskMediaErrors(errors));
+        periods(3);
+
+        assertThat(ailmentOf(1)).isEqualTo(expected);
+        assertThat(scores()).isEqualTo(Map.of(1, expected == Ailment.FAILING ? 0 : 50));
+    }
+
+    @Test
+    void shouldEmptyTheDyingDiskOfAWornFleet() {
+        fleet(8, 10);
+        IntStream.rangeClosed(1, 8)
+                .forEach(chunk ->
+                        tell(chunk, disk -> disk.diskWarnings((short) 4).diskWearPercent((short) 100)));
+        periods(3);
+        tell(8, disk -> disk.diskWarnings((short) 5).diskWearPercent((short) 100));
+        periods(3);
+
+        assertThat(moveOff(8)).hasSize(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0 1 0 1 0 1 0, false", "5 6 5, false", "0 1, true", "0 1 2 1, true", "0 3 4 3, true", "0 2 1, true"})
+    void shouldForgetOnePendingSectorThatGoesAway(final String counts, final boolean isDoubtful) {
+        fleet(5, 0);
+        for (final String count : counts.split(" ", -1)) {
+            periods(5);
+            tell(1, disk -> disk.diskKelvin(300).diskMediaErrors(Integer.parseInt(count)));
+        }
+        periods(3);
+
+        assertThat(scores()).isEqualTo(isDoubtful ? Map.of(1, 50) : Map.of());
     }
 
     @Test

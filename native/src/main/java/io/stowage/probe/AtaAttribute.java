@@ -1,6 +1,7 @@
 package io.stowage.probe;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -30,11 +31,13 @@ record AtaAttribute(boolean predictsFailure, int value, int threshold, int raw) 
     private static final int END_OFFSET = FIRST_OFFSET + 30 * ENTRY_BYTES;
 
     /** The attributes of a disk, by id. */
-    static Map<Integer, AtaAttribute> of(final DrivePage data, final DrivePage thresholds) {
+    static Map<Integer, AtaAttribute> of(final DrivePage data, final Optional<DrivePage> thresholds) {
         final Map<Integer, Integer> thresholdById = new TreeMap<>();
-        for (int at = FIRST_OFFSET; at < END_OFFSET; at += ENTRY_BYTES) {
-            thresholdById.put(thresholds.u8(at), thresholds.u8(at + 1));
-        }
+        thresholds.ifPresent(page -> {
+            for (int at = FIRST_OFFSET; at < END_OFFSET; at += ENTRY_BYTES) {
+                thresholdById.put(page.u8(at), page.u8(at + 1));
+            }
+        });
         final Map<Integer, AtaAttribute> attributes = new TreeMap<>();
         for (int at = FIRST_OFFSET; at < END_OFFSET; at += ENTRY_BYTES) {
             final int id = data.u8(at);

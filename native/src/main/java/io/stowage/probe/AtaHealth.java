@@ -66,11 +66,15 @@ final class AtaHealth {
         if ((identity.u16(ENABLED_OFFSET) & SMART_BIT) == 0) {
             throw new IOException(name + " has SMART switched off; switch it on: smartctl --smart=on " + node);
         }
-        final DrivePage data = page(AtaCommand.SMART_DATA);
-        if (!data.addsUp()) {
-            throw new IOException(name + ": its SMART data have a wrong checksum");
+        // The verdict, the attributes and their thresholds are three commands: each counts without the others.
+        final int verdict = verdict();
+        final Reading<Map<Integer, AtaAttribute>> read = ReadingSource.readingOf(this::attributes);
+        if (verdict != STATUS_GOOD
+                && verdict != STATUS_FAILING
+                && read instanceof Reading.Unavailable<Map<Integer, AtaAttribute>>(String reason)) {
+            throw new IOException(reason);
         }
-        final Map<Integer, AtaAttribute> attributes = AtaAttribute.of(data, page(AtaCommand.SMART_THRESHOLDS));
+        final Map<Integer, AtaAttribute> attributes = read.orElse(Map.of());
         // Some makers count from 200 or 253; that is no percentage.
         final Reading<AtaAttribute> spare = known(
                 "spare",
@@ -84,20 +88,37 @@ final class AtaHealth {
                 ReadingSource.readingOf(() -> percentageUsed(identity)).flatMap(used -> known("wear", used)),
                 spare.map(AtaAttribute::value),
                 spare.map(AtaAttribute::threshold),
-                known("media errors", mediaErrors(attributes)),
-                known("temperature", temperatureCelsius(attributes)),
+                read.flatMap(all -> known("media errors", mediaErrors(all))),
+                read.flatMap(all -> known("temperature", temperatureCelsius(all))),
                 Reading.unavailable("only NVMe drives have critical warnings"),
-                isFailing(attributes));
+                isFailing(verdict, attributes));
     }
 
     static String asleep(final String name) {
         return name + " sleeps, and is not woken for its SMART values";
     }
 
+    /** 0: the disk or its adapter gives none. */
+    private int verdict() {
+        return ReadingSource.readingOf(() -> registers(AtaCommand.SMART_STATUS))
+                .orElse(Optional.empty())
+                .map(AtaRegisters::signature)
+                .orElse(0);
+    }
+
+    private Map<Integer, AtaAttribute> attributes() throws IOException {
+        final DrivePage data = page(AtaCommand.SMART_DATA);
+        if (!data.addsUp()) {
+            throw new IOException(name + ": its SMART data have a wrong checksum");
+        }
+        // The command is obsolete, and some disks refuse it.
+        return AtaAttribute.of(
+                data,
+                ReadingSource.readingOf(() -> page(AtaCommand.SMART_THRESHOLDS)).toOptional());
+    }
+
     // Where an adapter drops the verdict, the attributes give it: the disk derives it from them.
-    private boolean isFailing(final Map<Integer, AtaAttribute> attributes) throws IOException {
-        final int verdict =
-                registers(AtaCommand.SMART_STATUS).map(AtaRegisters::signature).orElse(0);
+    private static boolean isFailing(final int verdict, final Map<Integer, AtaAttribute> attributes) {
         return verdict == STATUS_FAILING
                 || (verdict != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
     }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param mediaErrors over its life. NVMe: errors it could not correct. ATA: those, plus reallocated and pending sectors
  * @param criticalWarning NVMe's bits, such as {@link #SPARE_LOW}; 0 if all is well
  * @param failing whether the drive itself says that it fails. NVMe: any critical warning but {@link #TEMPERATURE}, which
- *     passes. ATA: the verdict of SMART RETURN STATUS
+ *     passes, and {@link #RELIABILITY_DEGRADED} from wear alone. ATA: the verdict of SMART RETURN STATUS
  */
 public record DiskHealthReport(
         String device,
@@ -36,6 +36,9 @@ public record DiskHealthReport(
     public static final int READ_ONLY = 1 << 3;
     /** Critical warning: what saves its cache at a loss of power has failed. */
     public static final int BACKUP_FAILED = 1 << 4;
+
+    /** The wear at which the rated endurance is used up. */
+    public static final int WORN_PERCENT = 100;
 
     private static final List<String> WARNINGS = List.of(
             "spare below its threshold",

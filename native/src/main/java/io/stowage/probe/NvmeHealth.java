@@ -29,6 +29,7 @@ final class NvmeHealth {
     private static final int MEDIA_ERRORS_OFFSET = 160;
 
     private static final int ZERO_CELSIUS_KELVIN = 273;
+    private static final int FULL_SPARE_PERCENT = 95;
 
     private NvmeHealth() {}
 
@@ -42,6 +43,12 @@ final class NvmeHealth {
         // Virtual drives and targets of NVMe over Fabrics leave both at 0; that is not a spare that is used up.
         final boolean hasSpare = spare != 0 || threshold != 0 || (warnings & DiskHealthReport.SPARE_LOW) != 0;
         final Reading<Integer> noSpare = Reading.unavailable(name + " does not report its spare");
+        final int failures = warnings & ~DiskHealthReport.TEMPERATURE;
+        // Many models report degraded reliability as soon as their rated endurance is used.
+        final boolean isOnlyWorn = failures == DiskHealthReport.RELIABILITY_DEGRADED
+                && log.u8(USED_OFFSET) >= DiskHealthReport.WORN_PERCENT
+                && (!hasSpare || spare >= FULL_SPARE_PERCENT)
+                && log.u128(MEDIA_ERRORS_OFFSET) == 0;
         return new DiskHealthReport(
                 name,
                 identity.text(MODEL_OFFSET, MODEL_BYTES),
@@ -54,6 +61,6 @@ final class NvmeHealth {
                         ? Reading.unavailable(name + " does not report its temperature")
                         : Reading.measured(kelvin - ZERO_CELSIUS_KELVIN),
                 Reading.measured(warnings),
-                (warnings & ~DiskHealthReport.TEMPERATURE) != 0);
+                failures != 0 && !isOnlyWorn);
     }
 }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The values that recorded drives must give are those that {@code nvme} and {@code smartctl} read from the same pages. */
 @Timeout(120)
@@ -122,8 +125,46 @@ final class DiskHealthProbeTest {
                 .startsWith("sda has SMART switched off; switch it on: smartctl --smart=on ");
         assertThat(whyNot("sda", new RecordedDrives("watched").with("sda", AtaCommand.IDENTIFY, 164, 0)))
                 .isEqualTo("sda has no SMART");
-        assertThat(whyNot("sda", new RecordedDrives("watched").with("sda", AtaCommand.SMART_DATA, "0100050300")))
+        assertThat(whyNot(
+                        "sda",
+                        new RecordedDrives("watched")
+                                .with("sda", AtaCommand.SMART_DATA, "0100050300")
+                                .without("sda", AtaCommand.SMART_STATUS)))
                 .isEqualTo("sda: its SMART data have a wrong checksum");
+    }
+
+    @Test
+    void shouldKeepTheVerdictOfAnAtaDiskWhoseAttributesHaveAWrongChecksum() throws IOException {
+        final DiskHealthReport report =
+                reportOf("sda", new RecordedDrives("worn").with("sda", AtaCommand.SMART_DATA, "0100050300"));
+
+        assertThat(report.failing()).isTrue();
+        assertThat(report.mediaErrors()).isEqualTo(Reading.unavailable("sda: its SMART data have a wrong checksum"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SMART_DATA", "SMART_THRESHOLDS", "SMART_STATUS"})
+    void shouldUseWhatAnAtaDiskAnswersIfItRefusesOneCommand(final AtaCommand refused) throws IOException {
+        final DiskHealthReport report = reportOf("sda", new RecordedDrives("worn").without("sda", refused));
+
+        assertThat(report.failing()).isTrue();
+        assertThat(report.mediaErrors().orElse(0L)).isEqualTo(refused == AtaCommand.SMART_DATA ? 0 : 2_010);
+        assertThat(reportOf("sda", new RecordedDrives("watched").without("sda", refused))
+                        .failing())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 100, 0, false", "99, 100, 0, true", "100, 60, 0, true", "100, 100, 1, true"})
+    void shouldTellAWornNvmeDriveFromAFailingOne(final int wear, final int spare, final int errors, final boolean fails)
+            throws IOException {
+        final RecordedDrives drives = new RecordedDrives("watched")
+                .withLog("nvme0n1", 0, DiskHealthReport.RELIABILITY_DEGRADED)
+                .withLog("nvme0n1", 3, spare)
+                .withLog("nvme0n1", 5, wear)
+                .withLog("nvme0n1", 160, errors);
+
+        assertThat(reportOf("nvme0n1", drives).failing()).isEqualTo(fails);
     }
 
     @Test

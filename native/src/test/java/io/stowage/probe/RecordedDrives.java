@@ -36,6 +36,20 @@ class RecordedDrives extends DriveCommands {
         return this;
     }
 
+    /** Lets a disk refuse a command. */
+    RecordedDrives without(final String disk, final AtaCommand command) {
+        answers.remove(disk + '.' + nameOf(command));
+        return this;
+    }
+
+    /** Changes a byte of an NVMe drive's SMART log. */
+    RecordedDrives withLog(final String disk, final int offset, final int value) {
+        final byte[] log = Arrays.copyOf(Objects.requireNonNull(answers.get(disk + ".02-02")), 512);
+        log[offset] = (byte) value;
+        answers.put(disk + ".02-02", log);
+        return this;
+    }
+
     /** Changes a byte of a page, and its checksum with it. */
     final RecordedDrives with(final String disk, final AtaCommand command, final int offset, final int value) {
         final String name = disk + '.' + nameOf(command);

@@ -37,6 +37,17 @@ class DiskHealthTest {
     }
 
     @Test
+    void shouldNameIoErrors() throws IOException {
+        ScenarioJournal.ofToday(directory, Files.readString(SCENARIO) + """
+                {"command":"keepAlive","chunk":6,"fence":"last","diskName":"sdb","diskWarnings":128,"tiers":{"CAPACITY":{"total":4398046511104}}}
+                {"tick":10000}
+                """);
+        try (TestServer server = TestServer.launch(directory)) {
+            assertThat(server.run("chunk", "show", "6").text()).contains("I/O errors, replace it", "score 0");
+        }
+    }
+
+    @Test
     void shouldExplainThatAnAilingChunkCountsLess() throws IOException {
         final ScenarioJournal log = ScenarioJournal.ofToday(directory, Files.readString(SCENARIO) + """
                 {"command":"reserveForAllocation","em":21,"version":2,"items":[\

@@ -127,10 +127,23 @@ public final class ChunkMeasurement {
     }
 
     /**
+     * Whether reads or writes of its disk have failed lately, as with {@code EIO}. The chunk gets the score 0, and its data is moved away. That holds until
+     * keepalives have a {@link #disk latency} and no errors again.
+     *
+     * @param areThere true if they have.
+     * @return this.
+     */
+    public ChunkMeasurement ioErrors(final boolean areThere) {
+        disk.hasIoErrors = areThere;
+        return this;
+    }
+
+    /**
      * What its disk says of itself.
      *
      * @param warnings     NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also for an ATA disk that says that it fails), 8 read-only,
-     *                     16 power-loss protection failed. With any but 2, its data is moved away.
+     *                     16 power-loss protection failed. With any but 2, its data is moved away; 4 alone, at full wear with full spare and
+     *                     no errors, means worn.
      * @param sparePercent that is left; 100 where it is not known.
      * @param wearPercent  of its rated endurance; 0 where it is not known.
      * @param mediaErrors  in its life.
@@ -200,7 +213,7 @@ public final class ChunkMeasurement {
         Arrays.fill(offered, false);
         load(0, 0, 0, 0);
         running(0, 0, 0, 0);
-        disk("", 0, 0).smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0).link(0, 0);
+        disk("", 0, 0).smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0).link(0, 0).ioErrors(false);
         warning = false;
         peerCount = 0;
     }

@@ -6,6 +6,9 @@ import io.stowage.codecs.KeepAliveEncoder;
 final class DiskFigures {
     static final int ALL_PERCENT = 100;
 
+    private static final int IO_ERRORS = 1 << 7;
+
+    boolean hasIoErrors;
     String name = "";
     int model;
     long latencyMicros;
@@ -26,7 +29,7 @@ final class DiskFigures {
                 .linkMegabits(figure(linkMegabits))
                 .linkBestMegabits(figure(linkBestMegabits))
                 .diskKelvin(Math.clamp(kelvin, 0, KeepAliveEncoder.diskKelvinMaxValue()))
-                .diskWarnings((short) (warnings & 0xFF))
+                .diskWarnings((short) ((warnings & 0xFF) | (hasIoErrors ? IO_ERRORS : 0)))
                 .diskSpareUsedPercent((short) (ALL_PERCENT - Math.clamp(sparePercent, 0, ALL_PERCENT)))
                 .diskWearPercent((short) Math.clamp(wearPercent, 0, KeepAliveEncoder.diskWearPercentMaxValue()));
         for (int i = 0; i < Math.min(name.length(), KeepAliveEncoder.diskNameLength()); i++) {

@@ -173,6 +173,15 @@ class ChunkProtocolTest {
     }
 
     @Test
+    void shouldSendIoErrorsBesideTheWarningsOfTheDisk() {
+        final ChunkProtocol protocol =
+                alive(measurement -> measurement.ioErrors(true).smart(2, 100, 0, 0, 350));
+        protocol.poll(nowNs);
+
+        assertThat(takeKeepAlive().diskWarnings()).isEqualTo((short) 130);
+    }
+
+    @Test
     void shouldSendWhatItMeasured() {
         final ChunkProtocol protocol = alive(this::measure);
         protocol.poll(nowNs);

@@ -45,8 +45,18 @@ final class DiskFacts {
         final int errors = tells ? figure(told.diskMediaErrors()) : 0;
         // Without a temperature or an error before, SMART may just have become readable: old errors are no news.
         final boolean wasRead = disks.get(chunk, Field.KELVIN) != 0 || disks.get(chunk, Field.MEDIA_ERRORS) != 0;
-        if (wasRead && errors > disks.get(chunk, Field.MEDIA_ERRORS) && isSameName(told, chunk)) {
+        final boolean isComparable = tells && wasRead && isSameName(told, chunk);
+        final int more = errors - disks.get(chunk, Field.MEDIA_ERRORS);
+        if (cluster.level() >= RulesLevel.V0_4 && more != 0) {
+            trackSingleError(chunk, isComparable && (errors != 0 || told.diskKelvin() != 0) ? more : 0);
+        }
+        if (isComparable && more > 0) {
             disks.set(chunk, Field.ERROR_PERIODS, DiskWatch.PERIODS_PER_DAY);
+        }
+        if (cluster.level() >= RulesLevel.V0_4 && tells && (told.diskWarnings() & DiskTable.IO_ERRORS) != 0) {
+            // It counts even if the next keepalive is clean before the period ends.
+            disks.set(
+                    chunk, Field.UNREFUTED_WARNINGS, disks.get(chunk, Field.UNREFUTED_WARNINGS) | DiskTable.IO_ERRORS);
         }
         disks.set(chunk, Field.IS_TOLD, tells ? 1 : 0);
         disks.set(chunk, Field.HAS_CHANGED, tells ? 1 : 0);
@@ -62,6 +72,16 @@ final class DiskFacts {
         for (int i = 0; i < DiskTable.NAME_LENGTH; i++) {
             disks.name(chunk, i, tells ? told.diskName(i) : 0);
         }
+    }
+
+    /** One error that the disk takes back was a pending sector that could be read after all: only the errors before it count on. */
+    private void trackSingleError(final int chunk, final int more) {
+        final int periods = disks.get(chunk, Field.ERROR_PERIODS);
+        final int before = disks.get(chunk, Field.PERIODS_BEFORE_ERROR) - 1;
+        if (more == -1 && before >= 0) {
+            disks.set(chunk, Field.ERROR_PERIODS, Math.max(0, before - (DiskWatch.PERIODS_PER_DAY - periods)));
+        }
+        disks.set(chunk, Field.PERIODS_BEFORE_ERROR, more == 1 ? periods + 1 : 0);
     }
 
     private static boolean tellsAny(final KeepAliveDecoder told) {

@@ -51,7 +51,7 @@ public final class DiskWatch {
         steering = tables.steering;
         this.candidates = candidates;
         like = new LikeDisks(tables);
-        verdict = new DiskVerdict(disks);
+        verdict = new DiskVerdict(tables);
     }
 
     /** A tick, from level 3 of the rules on; at the end of each period the chunks are judged. */
@@ -83,6 +83,7 @@ public final class DiskWatch {
                 verdict.judge(chunk, like.peersMicros(chunk));
             } else if (chunks.health(chunk) == Health.LOST.value()) {
                 verdict.acquit(chunk);
+                disks.set(chunk, Field.UNREFUTED_WARNINGS, 0);
             }
             if (disks.get(chunk, Field.DESERVED_PENALTY) != 0) {
                 places[rankOf(chunk)]++;

@@ -21,10 +21,13 @@ public final class DiskTable extends RowTable {
 
     public static final int NAME_LENGTH = KeepAliveDecoder.diskNameLength();
 
-    private static final int STRIDE = NAME_LENGTH + Math.ceilDiv(Field.values().length, 2) * Long.BYTES;
+    /** The bit of {@link Field#WARNINGS} for reads or writes that fail. */
+    public static final int IO_ERRORS = 1 << 7;
 
-    /** The table came with the third level of the rules. */
-    private static final int[] ROW_LENGTHS = {0, 0, STRIDE};
+    private static final int STRIDE = lengthOf(Field.values().length);
+
+    /** The table came with the third level of the rules, and the fields after {@link Field#PENALTY} with the fourth. */
+    private static final int[] ROW_LENGTHS = {0, 0, lengthOf(Field.PENALTY.ordinal() + 1), STRIDE};
 
     /** Derived: while there are none, nobody reads a row to learn a score. */
     private int ailingCount;
@@ -60,7 +63,13 @@ public final class DiskTable extends RowTable {
         /** What its ailment would take off the score, were there no budget. */
         DESERVED_PENALTY,
         /** What is taken off. */
-        PENALTY
+        PENALTY,
+        /** The newest {@link #PEERS_LATENCY_MICROS} that was known. */
+        LAST_PEERS_MICROS,
+        /** Bits of {@link #WARNINGS} that count until a measurement refutes them. */
+        UNREFUTED_WARNINGS,
+        /** If the last change of its media errors was one more: 1 + the {@link #ERROR_PERIODS} before that. */
+        PERIODS_BEFORE_ERROR
     }
 
     /** Takes the memory for so many chunks. */
@@ -146,6 +155,10 @@ public final class DiskTable extends RowTable {
         for (int chunk = 0; chunk < highWater(); chunk++) {
             ailingCount += Integer.signum(get(chunk, Field.PENALTY));
         }
+    }
+
+    private static int lengthOf(final int fields) {
+        return NAME_LENGTH + Math.ceilDiv(fields, 2) * Long.BYTES;
     }
 
     private void reach(final int chunk) {

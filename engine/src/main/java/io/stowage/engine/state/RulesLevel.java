@@ -41,6 +41,7 @@ public final class RulesLevel {
      * rebuilds and for such moves.
      * A drain waits for an unavailable chunk that would keep the spread, and its preview counts the free space of each rack and zone. Zone and
      * spread decide among critical hosts. A reported extent width counts although it was never granted.
+     * A failing disk is emptied wherever the spread allows, and the health budget limits how many are at once. I/O errors count, a missing measurement does not.
      */
     public static final int V0_4 = 4;
 

@@ -57,8 +57,16 @@ public enum Errno {
     ENOSYS(38, "not implemented by this kernel", ""),
     /** Too many symbolic links. */
     ELOOP(40, "too many symbolic links", "check the path"),
+    /** No data: the block layer's medium error. */
+    ENODATA(61, "medium error", "look in the kernel log for the device's errors"),
+    /** Link severed: the block layer's transport error. */
+    ENOLINK(67, "transport error", "check the cable and the controller"),
+    /** Bad message: a file system's checksum error. */
+    EBADMSG(74, "wrong checksum", "check the file system"),
     /** Value too large. */
     EOVERFLOW(75, "value too large", ""),
+    /** Illegal byte sequence: the block layer's protection error. */
+    EILSEQ(84, "data integrity error", "look in the kernel log for the device's errors"),
     /** Operation not supported. */
     EOPNOTSUPP(95, "operation not supported", "use another file system"),
     /** Address family not supported. */
@@ -70,6 +78,10 @@ public enum Errno {
     ETIMEDOUT(110, "timed out", "check the file server or the device"),
     /** Stale file handle. */
     ESTALE(116, "stale file handle", "mount the file system again"),
+    /** Structure needs cleaning. */
+    EUCLEAN(117, "the file system is corrupted", "check the file system"),
+    /** Remote I/O error: the block layer's target error. */
+    EREMOTEIO(121, "critical target error", "look in the kernel log for the device's errors"),
     /** No medium found. */
     ENOMEDIUM(123, "no medium found", "insert one"),
     /** Quota exceeded. */

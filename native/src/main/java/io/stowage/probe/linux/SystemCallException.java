@@ -13,7 +13,7 @@ public final class SystemCallException extends IOException {
      *
      * @param call the call and what it was made on, as in {@code "open /dev/vda"}
      */
-    SystemCallException(final String call, final int errno) {
+    public SystemCallException(final String call, final int errno) {
         super(call + ": " + Errno.describe(errno));
         this.errno = errno;
     }

@@ -40,14 +40,20 @@ public final class DiskWords {
 
     private static String ailment(final DiskRow disk) {
         return switch (disk.ailment()) {
-            case FAILING -> disk.warnings() == 0 ? "it said that it fails" : failures(disk) + ", replace it";
+            case FAILING ->
+                disk.warnings() == 0 ? "it reported a failure or I/O errors" : failures(disk) + ", replace it";
             case SLOW ->
-                "slow, a read takes " + time(disk.latencyMicros())
-                        + (disk.peersLatencyMicros() == 0
-                                ? ""
-                                : " and " + time(disk.peersLatencyMicros()) + " on its like");
+                disk.latencyMicros() == 0
+                        ? "slow when it was last measured"
+                        : "slow, a read takes " + time(disk.latencyMicros())
+                                + (disk.peersLatencyMicros() == 0
+                                        ? ""
+                                        : " and " + time(disk.peersLatencyMicros()) + " on its like");
             case LINK -> "the link has " + speed(disk.linkMegabits()) + " of " + speed(disk.linkBestMegabits());
-            case MEDIA_ERRORS -> "new media errors, " + Figures.count(disk.mediaErrors()) + " in all";
+            case MEDIA_ERRORS ->
+                disk.mediaErrors() == 0
+                        ? "errors within the last day"
+                        : "new media errors, " + Figures.count(disk.mediaErrors()) + " in all";
             case TEMPERATURE -> "temperature out of range" + (disk.kelvin() == 0 ? "" : ", " + celsius(disk));
             case WORN -> "worn out, " + disk.wearPercent() + " % of its endurance used";
             default -> "ailing";
@@ -57,6 +63,7 @@ public final class DiskWords {
     private static String failures(final DiskRow disk) {
         final List<String> words = new ArrayList<>();
         final int bits = disk.warnings();
+        add(words, (bits & DiskTable.IO_ERRORS) != 0, "I/O errors");
         add(words, (bits & DiskHealthReport.SPARE_LOW) != 0, "spare " + disk.sparePercent() + " %");
         add(words, (bits & DiskHealthReport.RELIABILITY_DEGRADED) != 0, "it says that it fails");
         add(words, (bits & DiskHealthReport.READ_ONLY) != 0, "read-only");

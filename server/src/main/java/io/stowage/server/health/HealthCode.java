@@ -142,7 +142,7 @@ public enum HealthCode {
             Level.WARN),
     /** Disks that say that they fail. */
     DISK_FAILING(
-            "Disks say that they fail (SMART). Their chunks get new data only where no other can take it, and balance moves off what the others have room for.",
+            "Disks have I/O errors, or say that they fail (SMART). Their chunks get new data only where no other can take it, and balance moves off what the others have room for.",
             "'stowage chunk replace CHUNK'",
             Level.WARN),
     /** Disks that are slow beside their like. */

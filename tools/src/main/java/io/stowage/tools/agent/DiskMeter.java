@@ -7,10 +7,11 @@ import io.stowage.probe.DiskHealthReport;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.KernelRoots;
 import io.stowage.probe.Reading;
+import io.stowage.probe.TimedRead;
+import io.stowage.tools.agent.SmartHistory.Smart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,14 +33,12 @@ final class DiskMeter {
     private static final int KELVIN_AT_0_CELSIUS = 273;
     private static final int ALL_PERCENT = 100;
 
-    /** Of the disks of an array, the last in this order speaks. */
-    private static final Comparator<DiskHealthReport> WORST_LAST = Comparator.comparing(DiskHealthReport::failing)
-            .thenComparing(report -> report.criticalWarning().orElse(0))
-            .thenComparing(report -> report.mediaErrors().orElse(0L))
-            .thenComparing(report -> report.percentageUsed().orElse(0));
+    /** With the bit for degraded reliability: it is an ATA disk's verdict, which wear does not explain away. */
+    private static final int ATA_VERDICT = 1 << 6;
 
     private final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), SMART_LIMIT_NS);
-    private final ReadTimer timer = new ReadTimer();
+    private final ReadTimer timer = new ReadTimer(TimedRead::nanosOf);
+    private final SmartHistory history = new SmartHistory();
     private final FileSystemReport fileSystem;
     private final Thread thread;
 
@@ -49,16 +48,16 @@ final class DiskMeter {
     private volatile boolean isClosed;
 
     /** The model is a number that stands for the models of all disks behind the file system, and its type. */
-    record Disk(String name, int model, @Nullable DiskHealthReport smart) {
+    record Disk(String name, int model, @Nullable Smart smart) {
         void tell(final ChunkMeasurement measurement, final long latencyMicros) {
             measurement.disk(name, model, latencyMicros);
             if (smart != null) {
                 measurement.smart(
-                        warnings(smart),
-                        smart.sparePercent().orElse(ALL_PERCENT),
-                        smart.percentageUsed().orElse(0),
-                        smart.mediaErrors().orElse(0L),
-                        smart.temperatureCelsius()
+                        warnings(smart.report()),
+                        smart.report().sparePercent().orElse(ALL_PERCENT),
+                        smart.report().percentageUsed().orElse(0),
+                        smart.mediaErrors(),
+                        smart.celsius()
                                 .map(celsius -> celsius + KELVIN_AT_0_CELSIUS)
                                 .orElse(0));
             }
@@ -77,6 +76,7 @@ final class DiskMeter {
     void tell(final ChunkMeasurement measurement, final Path fileThere) {
         file = fileThere;
         askedNs = System.nanoTime();
+        measurement.ioErrors(timer.hasIoErrors());
         final Disk known = disk;
         if (known != null) {
             known.tell(measurement, timer.micros());
@@ -87,7 +87,8 @@ final class DiskMeter {
     static int warnings(final DiskHealthReport smart) {
         final int bits = smart.criticalWarning().orElse(0);
         final boolean isUnexplained = smart.failing() && (bits & ~DiskHealthReport.TEMPERATURE) == 0;
-        return isUnexplained ? bits | DiskHealthReport.RELIABILITY_DEGRADED : bits;
+        final boolean isWorn = smart.percentageUsed().orElse(0) >= DiskHealthReport.WORN_PERCENT;
+        return isUnexplained ? bits | DiskHealthReport.RELIABILITY_DEGRADED | (isWorn ? ATA_VERDICT : 0) : bits;
     }
 
     boolean hasEnded() {
@@ -111,19 +112,11 @@ final class DiskMeter {
         }
     }
 
-    /** A disk that does not answer this time is no better than it was. */
+    /** Disks that cannot be found this time are no better than they were. */
     private Disk identify(final List<DiskHealth> behind) {
         final Disk before = disk;
-        final DiskHealthReport worst = behind.stream()
-                .map(DiskHealth::report)
-                .<DiskHealthReport>mapMulti((reading, sink) -> {
-                    if (reading instanceof Reading.Measured<DiskHealthReport>(DiskHealthReport report)) {
-                        sink.accept(report);
-                    }
-                })
-                .max(WORST_LAST)
-                .orElse(null);
-        if (before != null && worst == null && (before.smart != null || behind.isEmpty())) {
+        final Smart worst = history.worst(behind, System.nanoTime()).orElse(null);
+        if (before != null && behind.isEmpty()) {
             return before;
         }
         if (before == null && worst == null) {
@@ -135,7 +128,7 @@ final class DiskMeter {
         }
         final String device = fileSystem.device();
         final String name = worst != null
-                ? worst.device()
+                ? worst.report().device()
                 : behind.size() == 1 ? behind.getFirst().device() : device.substring(device.lastIndexOf('/') + 1);
         final List<String> models =
                 behind.stream().map(each -> modelOf(each.device())).sorted().toList();

@@ -28,7 +28,7 @@ final class DiskText {
             if (row.failing() || !row.warnings().isEmpty()) {
                 lines.add("  " + row.device() + ": "
                         + (row.warnings().isEmpty() ? "it predicts its own failure" : String.join(", ", row.warnings()))
-                        + (row.failing() ? "; replace it" : "; check its cooling"));
+                        + "; " + advice(row));
             }
         }
         disks.forEach(disk -> disk.report().whyUnavailable().ifPresent(why -> lines.add("  not measured: " + why)));
@@ -87,6 +87,15 @@ final class DiskText {
     private static String workload(final Result row) {
         return (row.workload().isSequential() ? "sequential " : "random ")
                 + (row.workload().writes() ? "write" : "read");
+    }
+
+    private static String advice(final DiskHealthReport row) {
+        if (row.failing()) {
+            return "replace it";
+        }
+        return (row.criticalWarning().orElse(0) & DiskHealthReport.TEMPERATURE) != 0
+                ? "check its cooling"
+                : "it is worn, have a spare ready";
     }
 
     private static String verdict(final DiskHealthReport row) {

@@ -1,0 +1,62 @@
+package io.stowage.engine.chunk;
+
+import static io.stowage.engine.state.DiskTable.IO_ERRORS;
+
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.DiskTable.Field;
+
+/**
+ * Which warnings of a disk mean that it fails, from feature level 4 on. A missing measurement refutes nothing: I/O errors count until a read has been timed
+ * again, and a SMART verdict until SMART has been read again.
+ */
+final class DiskFailures {
+    static final int TEMPERATURE_WARNING = 2;
+    static final int WORN_PERCENT = 100;
+
+    private static final int RELIABILITY_WARNING = 4;
+
+    /** Up to this share of used spare blocks, the spare counts as full. */
+    private static final int FULL_SPARE_USED_PERCENT = 5;
+
+    private final DiskTable disks;
+
+    DiskFailures(final DiskTable disks) {
+        this.disks = disks;
+    }
+
+    /** Ends a period, and returns the bits that count in it. */
+    int endPeriod(final int chunk) {
+        final int warnings = disks.get(chunk, Field.WARNINGS);
+        final int unrefuted = disks.get(chunk, Field.UNREFUTED_WARNINGS);
+        final int io = (warnings | unrefuted) & IO_ERRORS;
+        final int reported = warnings & ~(TEMPERATURE_WARNING | IO_ERRORS);
+        final boolean hasSmart = hasSmart(chunk);
+        final int smart = !hasSmart ? unrefuted & ~IO_ERRORS : isOnlyWorn(chunk, reported) ? 0 : reported;
+        // Of a daemon that reports no temperature, a clean reading cannot be told from none.
+        final boolean isSmartKept = !hasSmart || disks.get(chunk, Field.KELVIN) != 0;
+        final int keptIo = disks.get(chunk, Field.LATENCY_MICROS) == 0 ? io : warnings & IO_ERRORS;
+        disks.set(chunk, Field.UNREFUTED_WARNINGS, keptIo | (isSmartKept ? smart : 0));
+        if (io != 0) {
+            disks.set(chunk, Field.ERROR_PERIODS, DiskWatch.PERIODS_PER_DAY);
+            disks.set(chunk, Field.PERIODS_BEFORE_ERROR, 0);
+        }
+        return io | smart;
+    }
+
+    private boolean hasSmart(final int chunk) {
+        return (disks.get(chunk, Field.KELVIN)
+                        | (disks.get(chunk, Field.WARNINGS) & ~IO_ERRORS)
+                        | disks.get(chunk, Field.SPARE_USED_PERCENT)
+                        | disks.get(chunk, Field.WEAR_PERCENT)
+                        | disks.get(chunk, Field.MEDIA_ERRORS))
+                != 0;
+    }
+
+    /** Many NVMe models report degraded reliability as soon as their rated endurance is used. */
+    private boolean isOnlyWorn(final int chunk, final int warnings) {
+        return warnings == RELIABILITY_WARNING
+                && disks.get(chunk, Field.WEAR_PERCENT) >= WORN_PERCENT
+                && disks.get(chunk, Field.SPARE_USED_PERCENT) <= FULL_SPARE_USED_PERCENT
+                && disks.get(chunk, Field.MEDIA_ERRORS) == 0;
+    }
+}
