@@ -34,7 +34,9 @@ public enum Law {
     /** Survival: no claim of what the data survives exceeds the truth. */
     S13,
     /** Stops: no stop check says yes wrongly, and a held yes stays true. */
-    S14;
+    S14,
+    /** Disk health: scores follow the evidence. */
+    S15;
 
     /** Whether the histories of {@code SafetySimulation} check it. */
     boolean isOfSafety() {

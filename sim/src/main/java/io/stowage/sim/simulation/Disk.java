@@ -20,9 +20,19 @@ final class Disk {
     private final Set<Tier> withdrawn = EnumSet.noneOf(Tier.class);
     private final Set<Segment> segments = new LinkedHashSet<>();
 
+    private DiskCondition condition = DiskCondition.SOUND;
+
     Disk(final long capacityBytes, final long performanceBytes) {
         totalBytes.put(Tier.CAPACITY, capacityBytes);
         totalBytes.put(Tier.PERFORMANCE, performanceBytes);
+    }
+
+    DiskCondition condition() {
+        return condition;
+    }
+
+    void condition(final DiskCondition newCondition) {
+        condition = newCondition;
     }
 
     long totalBytes(final Tier tier) {

@@ -1,12 +1,15 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ConfigQueryEncoder;
 import io.stowage.codecs.ConfigReplyDecoder;
+import io.stowage.codecs.DisksQueryEncoder;
+import io.stowage.codecs.DisksReplyDecoder;
 import io.stowage.codecs.DomainLevel;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
@@ -23,6 +26,7 @@ import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.model.placement.Chunk;
 import io.stowage.model.space.Terms;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,7 +48,7 @@ final class EngineView {
     }
 
     /** One row of the chunk list. */
-    record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation) {
+    record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation, int score) {
         boolean ready() {
             return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
         }
@@ -171,12 +175,33 @@ final class EngineView {
         return places;
     }
 
+    /** The health scores that are not whole, or would not be without the budget. */
+    private Map<Integer, Integer> scores() {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        final DisksQueryEncoder encoder = Blank.message(new DisksQueryEncoder(), buffer, messageHeader);
+        address(encoder.header());
+        encoder.onlyAiling(BooleanType.TRUE);
+        final Map<Integer, Integer> scores = new TreeMap<>();
+        new DisksReplyDecoder()
+                .wrapAndApplyHeader(ask(buffer, encoder.encodedLength()), 0, replyHeader)
+                .rows()
+                .forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
+        return scores;
+    }
+
     Map<Integer, ChunkRow> chunks() {
+        final Map<Integer, Integer> scores = scores();
         final Map<Integer, ChunkRow> chunks = new TreeMap<>();
         for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
             chunks.put(
                     (int) row.chunk(),
-                    new ChunkRow((int) row.node(), (int) row.pool(), row.adminState(), row.health(), row.isolation()));
+                    new ChunkRow(
+                            (int) row.node(),
+                            (int) row.pool(),
+                            row.adminState(),
+                            row.health(),
+                            row.isolation(),
+                            scores.getOrDefault((int) row.chunk(), Chunk.SOUND)));
         }
         return chunks;
     }

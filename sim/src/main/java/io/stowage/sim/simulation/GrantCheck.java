@@ -82,7 +82,8 @@ final class GrantCheck {
                         row.isolation(),
                         0,
                         model.space(id, Tier.CAPACITY),
-                        model.space(id, Tier.PERFORMANCE))));
+                        model.space(id, Tier.PERFORMANCE),
+                        row.score())));
         return new Cluster(model.settings(), chunks);
     }
 

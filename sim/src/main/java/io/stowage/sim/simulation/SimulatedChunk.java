@@ -254,6 +254,7 @@ final class SimulatedChunk implements ChunkListener {
     }
 
     private void fill(final ChunkMeasurement measurement, final Reading reading) {
+        disk.condition().report(measurement);
         for (final Tier tier : EngineView.TIERS) {
             if (reading.tellsOf(tier)) {
                 measurement.tier(

@@ -30,6 +30,7 @@ final class SimulatedFleet {
                     world.chance(500) ? rawBytes : 0,
                     0);
             chunks.add(new SimulatedChunk(world, network, registration, disk));
+            changeCondition(disk, 250);
         }
     }
 
@@ -79,6 +80,7 @@ final class SimulatedFleet {
 
     /** What befalls daemons and disks, each kind by its chance. */
     void suffer() {
+        changeCondition(chunks.get(world.diskRandom.nextInt(chunks.size())).disk(), 3);
         if (world.fault("session cut", 10)) {
             any().disconnect(outageMs());
         }
@@ -115,6 +117,18 @@ final class SimulatedFleet {
         for (final SimulatedChunk chunk : chunks) {
             chunk.disk().withdraw(Tier.PERFORMANCE, false);
             chunk.hurry();
+        }
+    }
+
+    /** A sound disk gets any condition; a poor one is mended, or can no longer be measured. */
+    private void changeCondition(final Disk disk, final int perMille) {
+        final DiskCondition[] all = DiskCondition.values();
+        final DiskCondition drawn = all[1 + world.diskRandom.nextInt(all.length - 1)];
+        final DiskCondition afterPoor = world.diskRandom.nextBoolean() ? DiskCondition.SOUND : DiskCondition.UNMEASURED;
+        final DiskCondition next = disk.condition() == DiskCondition.SOUND ? drawn : afterPoor;
+        if (world.diskRandom.nextInt(1000) < perMille && world.allows(next.fault())) {
+            disk.condition(next);
+            world.faults.add(next.fault());
         }
     }
 

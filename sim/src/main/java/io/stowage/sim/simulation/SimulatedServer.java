@@ -2,6 +2,7 @@ package io.stowage.sim.simulation;
 
 import io.stowage.codecs.ChunksHeardEncoder;
 import io.stowage.codecs.ClusterStartEncoder;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -61,6 +62,7 @@ final class SimulatedServer implements AutoCloseable {
     private final EngineView view = new EngineView(this::query);
     private AfreshCheck afresh = new AfreshCheck();
     private HeadroomLaws headroom;
+    private DiskHealthLaw diskHealth;
     private final Journal journal = new Journal();
     private final ReplySink sink = new Collector();
     private final UnsafeBuffer hostEntry = new UnsafeBuffer(new byte[256]);
@@ -84,6 +86,7 @@ final class SimulatedServer implements AutoCloseable {
         this.observer = observer;
         twin = new Twin(world.touched);
         headroom = new HeadroomLaws(view, twin);
+        diskHealth = new DiskHealthLaw(world.seen);
         effects = new Effects(world, fences);
         start(placementSeed);
     }
@@ -107,6 +110,7 @@ final class SimulatedServer implements AutoCloseable {
         refusals += twin.grantCheck().refusals();
         twin = new Twin(world.touched);
         headroom = new HeadroomLaws(view, twin);
+        diskHealth = new DiskHealthLaw(world.seen);
         fences.forgetAll();
         memberLists.forgetAll();
         afresh = new AfreshCheck();
@@ -165,6 +169,7 @@ final class SimulatedServer implements AutoCloseable {
         }
         append(entry.sessionId(), frame);
         chunks = Map.of();
+        diskHealth.onHostEntry(frame, world.timestampMs(), this::chunks);
         if (entry.templateId() == StartAfreshEncoder.TEMPLATE_ID) {
             afresh.startedAfresh(emsOf(entry));
         }
@@ -374,6 +379,7 @@ final class SimulatedServer implements AutoCloseable {
         fences.onAnswered(sessionId, frame, answer);
         memberLists.onAnswered(frame, answer);
         afresh.onAnswered(frame, answer);
+        diskHealth.onAnswered(frame, answer);
         if (mustBeRefused) {
             world.seen.add(Replied.result(answer).name());
             requireUnchanged(hashBefore, frame);
@@ -449,6 +455,10 @@ final class SimulatedServer implements AutoCloseable {
         final long passedMs = world.timestampMs() - lastEntryMs;
         toldOfAPause = passedMs < 0 || passedMs > SHORTEST_PAUSE_MS;
         lastEntryMs = world.timestampMs();
+        if (templateId(frame) != ClusterStartEncoder.TEMPLATE_ID
+                && (passedMs < 0 || passedMs > twin.model().settings().value(ConfigKey.TICK_GAP_MS))) {
+            diskHealth.onPause(passedMs);
+        }
         journal.append(position, world.timestampMs(), sessionId, entry);
         reply = null;
         engine.speculate(); // as a server does that has time; a replay never does
@@ -490,6 +500,7 @@ final class SimulatedServer implements AutoCloseable {
         hostEntry.getBytes(0, frame);
         append(HOST, frame);
         chunks = Map.of();
+        diskHealth.onHostEntry(frame, world.timestampMs(), this::chunks);
     }
 
     private static boolean closesAllSessions(final LogEntry entry) {

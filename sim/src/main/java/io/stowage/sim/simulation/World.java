@@ -14,6 +14,10 @@ final class World {
     final Tally seen = new Tally();
     final TouchedChunks touched = new TouchedChunks();
     private final SplittableRandom random;
+
+    /** Draws the conditions of disks, so that leaving them out changes nothing else. */
+    final SplittableRandom diskRandom;
+
     private final Mistake mistake;
     private final Set<String> without;
     private long nowNs;
@@ -22,6 +26,7 @@ final class World {
 
     World(final SimulationOptions options) {
         random = new SplittableRandom(options.seed());
+        diskRandom = new SplittableRandom(~options.seed());
         mistake = options.mistake();
         without = options.without();
     }

@@ -73,7 +73,7 @@ class PreferenceCheckTest {
     }
 
     private static EngineView.ChunkRow chunk(final int node) {
-        return new EngineView.ChunkRow(node, 1, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE);
+        return new EngineView.ChunkRow(node, 1, AdminState.IN_USE, Health.HEALTHY, Isolation.NONE, 100);
     }
 
     private void capacity(final int chunk, final long bytes) {

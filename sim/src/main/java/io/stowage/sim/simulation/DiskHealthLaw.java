@@ -1,0 +1,159 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.Health;
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.KeepAliveReplyDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.TickDecoder;
+import io.stowage.model.placement.Chunk;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * S15: health scores follow the evidence. It reads the keepalives that the engine took, and bounds each score from above and below at the end of each period.
+ * The exact waits and the budget are tested in the engine.
+ */
+final class DiskHealthLaw {
+    private static final long PERIOD_MS = 10_000;
+    private static final int BAD_PERIODS = 3;
+
+    /** A latency is taken once a period, and so may count one later. */
+    private static final int SLOW_PERIODS = BAD_PERIODS + 1;
+
+    private static final int LEAST_PEERS = 3;
+    private static final int WORN_SCORE = 50;
+
+    private final Map<Integer, Evidence> disks = new TreeMap<>();
+    private final Tally seen;
+    private long lastTickMs;
+
+    private static final class Evidence {
+        private final Set<DiskCondition> ever = EnumSet.noneOf(DiskCondition.class);
+        private DiskCondition condition = DiskCondition.UNMEASURED;
+
+        /** Whether the last measurement that was judged showed the ailment for which the score is below that of a worn disk. */
+        private boolean isConfirmed;
+
+        private int periods;
+        private int outlierPeriods;
+        private int score = Chunk.SOUND;
+    }
+
+    DiskHealthLaw(final Tally seen) {
+        this.seen = seen;
+    }
+
+    /** The engine applied a command and answered it. */
+    void onAnswered(final byte[] frame, final byte[] reply) {
+        if (Replied.templateId(reply) == KeepAliveReplyDecoder.TEMPLATE_ID) {
+            final KeepAliveDecoder keepAlive =
+                    new KeepAliveDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
+            final Evidence disk = disks.computeIfAbsent((int) keepAlive.chunk(), first -> new Evidence());
+            final DiskCondition condition = conditionOf(keepAlive);
+            if (condition != disk.condition) {
+                disk.condition = condition;
+                disk.ever.add(condition);
+                disk.isConfirmed &= condition == DiskCondition.UNMEASURED;
+                disk.periods = 0;
+                disk.outlierPeriods = 0;
+            }
+        }
+    }
+
+    /** The server paused, or its clock was set: that ends no period. */
+    void onPause(final long pausedMs) {
+        lastTickMs += lastTickMs == 0 ? 0 : pausedMs;
+    }
+
+    /** The engine applied an entry of the host. */
+    void onHostEntry(
+            final byte[] frame, final long timestampMs, final Supplier<Map<Integer, EngineView.ChunkRow>> view) {
+        if (Replied.templateId(frame) != TickDecoder.TEMPLATE_ID) {
+            return;
+        }
+        final boolean endsPeriod = timestampMs / PERIOD_MS != lastTickMs / PERIOD_MS;
+        lastTickMs = timestampMs;
+        if (endsPeriod) {
+            final Map<Integer, EngineView.ChunkRow> chunks = view.get();
+            disks.keySet().retainAll(chunks.keySet());
+            final boolean areSlowOutliers = areSlowOutliers(chunks);
+            chunks.forEach((chunk, row) ->
+                    check(chunk, row, disks.computeIfAbsent(chunk, first -> new Evidence()), areSlowOutliers));
+        }
+    }
+
+    /** Whether enough disks have been fast for a whole period to outweigh those that may count as slow. */
+    private boolean areSlowOutliers(final Map<Integer, EngineView.ChunkRow> chunks) {
+        int fast = 0;
+        int slow = 0;
+        for (final Map.Entry<Integer, Evidence> entry : disks.entrySet()) {
+            final Evidence disk = entry.getValue();
+            final boolean isFast = disk.condition == DiskCondition.SOUND || disk.condition == DiskCondition.WORN;
+            fast += isFast && disk.periods > 0 && isAlive(chunks.get(entry.getKey())) ? 1 : 0;
+            slow += disk.ever.contains(DiskCondition.SLOW) ? 1 : 0;
+        }
+        return fast >= Math.max(LEAST_PEERS, slow);
+    }
+
+    private void check(
+            final int chunk, final EngineView.ChunkRow row, final Evidence disk, final boolean areSlowOutliers) {
+        disk.periods = isAlive(row) ? disk.periods + 1 : 0;
+        disk.outlierPeriods = isAlive(row) && areSlowOutliers ? disk.outlierPeriods + 1 : 0;
+        final int least = least(disk);
+        final int most = row.health() == Health.LOST ? Chunk.SOUND : most(disk);
+        if (row.score() < least || row.score() > most) {
+            throw new InvariantBroken(
+                    "S15",
+                    "chunk " + chunk + " has been " + disk.condition + " for " + disk.periods + " periods, of "
+                            + disk.ever + ": expected a score of " + least + " to " + most + ", found " + row.score());
+        }
+        if (row.score() < disk.score) {
+            seen.add("score lowered, " + disk.condition.fault());
+        }
+        if (disk.condition != DiskCondition.UNMEASURED) {
+            disk.isConfirmed = most < WORN_SCORE;
+        }
+        disk.isConfirmed &= row.health() != Health.LOST;
+        disk.score = row.score();
+    }
+
+    private static int least(final Evidence disk) {
+        if (disk.ever.contains(DiskCondition.SLOW)
+                || disk.ever.contains(DiskCondition.FAILING)
+                || disk.ever.contains(DiskCondition.UNREADABLE)) {
+            return 0;
+        }
+        return disk.ever.contains(DiskCondition.WORN) ? WORN_SCORE : Chunk.SOUND;
+    }
+
+    private static int most(final Evidence disk) {
+        final int sound = Chunk.SOUND;
+        return switch (disk.condition) {
+            case UNREADABLE -> disk.periods > 0 ? 0 : sound;
+            case FAILING -> disk.periods >= BAD_PERIODS ? 0 : sound;
+            case SLOW -> disk.outlierPeriods >= SLOW_PERIODS ? WORN_SCORE - 1 : sound;
+            case UNMEASURED -> disk.isConfirmed ? disk.score : sound;
+            case SOUND, WORN -> sound;
+        };
+    }
+
+    private static boolean isAlive(final EngineView.@Nullable ChunkRow row) {
+        return row != null && (row.health() == Health.HEALTHY || row.health() == Health.WARNING);
+    }
+
+    private static DiskCondition conditionOf(final KeepAliveDecoder keepAlive) {
+        if (keepAlive.diskLatencyMicros() == 0) {
+            return keepAlive.diskWarnings() == 0 ? DiskCondition.UNMEASURED : DiskCondition.UNREADABLE;
+        } else if (keepAlive.diskLatencyMicros() > DiskCondition.SOUND_MICROS) {
+            return DiskCondition.SLOW;
+        } else if (keepAlive.diskSpareUsedPercent() > 0) {
+            return DiskCondition.FAILING;
+        }
+        return keepAlive.diskWarnings() == 0 ? DiskCondition.SOUND : DiskCondition.WORN;
+    }
+}
