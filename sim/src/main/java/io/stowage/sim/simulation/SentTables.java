@@ -7,6 +7,7 @@ import io.stowage.engine.Engine;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
@@ -17,7 +18,7 @@ final class SentTables {
     private Map<Long, ExtentRecord> atHeartbeat = Map.of();
 
     /** A sink that copies the table with each of these frames. */
-    FrameSink record(final FrameSink sink, final TreeMap<Long, ExtentRecord> table) {
+    FrameSink record(final FrameSink sink, final SortedMap<Long, ExtentRecord> table) {
         return new FrameSink() {
             @Override
             public long offer(final DirectBuffer buffer, final int offset, final int length) {
