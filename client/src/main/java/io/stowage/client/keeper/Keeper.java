@@ -228,6 +228,11 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     }
 
     @Override
+    public void onNoDestination(final Reposition reposition) {
+        repairs.onNoDestination(reposition);
+    }
+
+    @Override
     public void onStopReposition(final long number) {
         repairs.cancel(number);
     }

@@ -1,11 +1,14 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.ExtentProtocol;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Deletes segments that the table does not have. This is the only place that deletes, and it wants proof that nobody needs the bytes:
@@ -13,7 +16,7 @@ import java.util.function.LongPredicate;
  * <ul>
  *   <li>The segment was written under the id that its chunk has today. Under another id, the table looks for it on another chunk.
  *   <li>The table remembers that the extent was deleted; or the extent is whole elsewhere, on disks that are alive and were compared, and this segment is no
- *       newer than the table.
+ *       newer than the table. The source of a move does not wait for segments that were lost before it: the extent keeps the redundancy that it had.
  *   <li>The server has taken a report over this session. One that has lost its state takes none until it knows all chunks of the table again.
  * </ul>
  */
@@ -28,6 +31,10 @@ final class Leftovers {
     private final Calls calls;
     private final Agenda<StoredSegment> waiting = new Agenda<>();
     private final Set<Long> deleting = new HashSet<>();
+
+    /** Of the sources of moves, the chunks that had lost their segment of the extent by then. */
+    private final Map<StoredSegment, Set<Integer>> lostBefore = new HashMap<>();
+
     private boolean isReported;
 
     Leftovers(final Books books, final ChunkMap chunks, final Disks disks, final Calls calls) {
@@ -48,6 +55,24 @@ final class Leftovers {
 
     void add(final StoredSegment segment, final long nowNs) {
         waiting.add(segment, nowNs);
+    }
+
+    /** A segment has been moved. The server counts its space as free, so it must not stay until a rebuild finds a destination. */
+    void onMoved(final StoredSegment source, final Extent extent) {
+        final Set<Integer> lost = extent.segments().stream()
+                .map(Segment::chunk)
+                .filter(id -> id != source.chunk() && isLost(id))
+                .collect(Collectors.toSet());
+        if (lost.isEmpty()) {
+            lostBefore.remove(source);
+        } else {
+            lostBefore.put(source, lost);
+        }
+    }
+
+    private boolean isLost(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk == null || chunk.isLost();
     }
 
     void isReported(final boolean isTaken) {
@@ -84,14 +109,18 @@ final class Leftovers {
                     || (extent != null && extent.indexOf(chunk.id()) >= 0)
                     || !isExplained(segment, chunk.id())) {
                 // If it is a leftover after all, the next comparison finds it.
+                lostBefore.remove(segment);
                 continue;
             }
             if (!isReported && !protocol.isReporting()) {
                 protocol.reportSpace();
             }
-            if (!isReported || isCopying.test(segment.extent()) || (extent != null && !isWhole(extent, isCompared))) {
+            if (!isReported
+                    || isCopying.test(segment.extent())
+                    || (extent != null && !isWhole(extent, isCompared, lostBefore.getOrDefault(segment, Set.of())))) {
                 waiting.add(segment, nowNs + AGAIN_NS);
             } else if (deleting.add(segment.extent())) {
+                lostBefore.remove(segment);
                 delete(chunk, segment, nowNs);
             } else {
                 waiting.add(segment, nowNs + AGAIN_NS / 10);
@@ -100,8 +129,9 @@ final class Leftovers {
         return work;
     }
 
-    private boolean isWhole(final Extent extent, final IntPredicate isCompared) {
+    private boolean isWhole(final Extent extent, final IntPredicate isCompared, final Set<Integer> excused) {
         return extent.segments().stream()
+                .filter(each -> !excused.contains(each.chunk()))
                 .allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()) && isCompared.test(each.chunk()));
     }
 

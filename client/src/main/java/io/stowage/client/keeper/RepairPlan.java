@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *  current   leaves                       moved
  * </pre>
  *
- * Where no row fits and all chunks are alive, a segment may be moved for balance or spread.
+ * Where no row fits and all chunks are alive, a segment may be moved for balance or spread. A plan that finds no destination blocks no move of
+ * another segment.
  *
  * @param chunk          that has the segment now.
  * @param sources        chunks with the other current segments, silent ones too: the new segment keeps away from their failure domains.
@@ -62,6 +63,28 @@ record RepairPlan(
         return isWhole && extent.indexOf(chunk) >= 0 && of(extent, chunks, 0) == null
                 ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
                 : null;
+    }
+
+    /**
+     * The move of the segment on a chunk while this plan has no destination; null unless that segment is another one, and current. Balance also waits for silent chunks.
+     *
+     * @param move {@link Action#MOVE} for a chunk that leaves, {@link Action#BALANCE} for one that stays.
+     */
+    @Nullable
+    RepairPlan meanwhile(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
+        final Chunk source = chunks.get(from);
+        if (source == null
+                || !source.isAlive()
+                || source.isLost()
+                || !extent.isCurrentOn(from)
+                || extent.indexOf(from) == index
+                || source.isLeaving() != (move == Action.MOVE)) {
+            return null;
+        }
+        final boolean isAnyAway = extent.segments().stream()
+                .map(segment -> chunks.get(segment.chunk()))
+                .anyMatch(other -> other != null && !other.isLost() && !other.isAlive());
+        return move == Action.BALANCE && isAnyAway ? null : of(move, extent.indexOf(from), extent, chunks, 0);
     }
 
     /** Segments beyond those that hold all the data; negative where too few can be read. */

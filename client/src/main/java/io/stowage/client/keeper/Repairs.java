@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * A move for balance or spread becomes a job only when it is granted, so that no repair waits behind it in the queue. Only its picker tries it again.
+ *
+ * <p>While a job has no destination it stays in the queue, and moves of the extent's other segments wait beside it. Whichever is granted first runs; one copy of an
+ * extent runs at a time.
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
@@ -64,6 +69,17 @@ final class Repairs implements MovableSegments {
         private long failedAtNs;
         private int avoided;
 
+        /** Moves off leaving chunks that were queued because this job has no destination. */
+        private final List<Reposition> beside = new ArrayList<>();
+
+        /** Of such a move, the job that it overtakes. */
+        private @Nullable Job overtaken;
+
+        /** A move has overtaken this job, so balance need not wait for it. */
+        private boolean isOvertaken;
+
+        private int failuresBeside;
+
         private Job(final long extent) {
             this.extent = extent;
         }
@@ -78,6 +94,8 @@ final class Repairs implements MovableSegments {
     private final Agenda<Long> reviews = new Agenda<>();
     private final Map<Long, Job> jobs = new HashMap<>();
     private final Queue<Reposition> granted = new ArrayDeque<>();
+    private final Queue<Reposition> refused = new ArrayDeque<>();
+    private final Set<Long> copyingExtents = new HashSet<>();
 
     /** The last destination of each extent whose copies fail again and again. */
     private final Map<Long, Integer> failing = new HashMap<>();
@@ -134,7 +152,52 @@ final class Repairs implements MovableSegments {
     }
 
     private @Nullable RepairPlan planForBalance(final Extent extent, final int chunk) {
-        return jobs.containsKey(extent.id()) ? null : RepairPlan.forBalance(extent, chunks, chunk);
+        return jobs.containsKey(extent.id())
+                ? planBeside(RepairPlan.Action.BALANCE, extent, chunk)
+                : RepairPlan.forBalance(extent, chunks, chunk);
+    }
+
+    /** Null unless the extent's job is up to date, and has no destination. */
+    private @Nullable RepairPlan planBeside(final RepairPlan.Action move, final Extent extent, final int chunk) {
+        final Job job = jobs.get(extent.id());
+        if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
+            return null;
+        }
+        final RepairPlan plan = RepairPlan.of(extent, chunks, job.avoided);
+        return plan != null && plan.equals(job.plan) ? plan.meanwhile(move, extent, chunks, chunk) : null;
+    }
+
+    void onNoDestination(final Reposition reposition) {
+        refused.add(reposition);
+    }
+
+    private void queueBeside(final ExtentProtocol protocol, final Job job) {
+        final Extent extent = books.extent(job.extent);
+        if (extent == null || job.overtaken != null || !job.beside.isEmpty()) {
+            return;
+        }
+        for (final int chunk : extent.currentChunks()) {
+            final RepairPlan plan = planBeside(RepairPlan.Action.MOVE, extent, chunk);
+            if (plan != null) {
+                final Job move = new Job(job.extent);
+                move.overtaken = job;
+                move.failures = job.failuresBeside;
+                move.plan = plan;
+                move.reposition = plan.toReposition(extent.kind()).attach(move);
+                job.beside.add(move.reposition);
+                protocol.repositions().add(move.reposition);
+            }
+        }
+    }
+
+    /** One that has been asked for stays, and is taken back by a later review. */
+    private void withdrawBeside(final ExtentProtocol protocol, final Job job) {
+        job.beside.removeIf(
+                move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
+    }
+
+    private static Job jobOf(final Reposition reposition) {
+        return (Job) Objects.requireNonNull(reposition.attachment());
     }
 
     void onGranted(final Reposition reposition) {
@@ -150,8 +213,7 @@ final class Repairs implements MovableSegments {
     }
 
     boolean isCopying(final long extent) {
-        final Job job = jobs.get(extent);
-        return job != null && job.copy != null;
+        return copyingExtents.contains(extent);
     }
 
     /** Extents for which a copy runs, waits for its turn, or is tried again. */
@@ -175,6 +237,9 @@ final class Repairs implements MovableSegments {
                 granted.add(next);
             }
         }
+        for (Reposition next; (next = refused.poll()) != null; ) {
+            queueBeside(protocol, jobOf(next));
+        }
         for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.next(nowNs)) != null; work++) {
             plan(protocol, jobs.computeIfAbsent(extent, Job::new));
         }
@@ -182,7 +247,12 @@ final class Repairs implements MovableSegments {
     }
 
     private void plan(final ExtentProtocol protocol, final Job job) {
-        if (job.copy != null) {
+        if (isCopying(job.extent)) {
+            return;
+        }
+        withdrawBeside(protocol, job);
+        if (!job.beside.isEmpty()) {
+            review(job.extent, nowNs + SOON_NS);
             return;
         }
         final long sinceNs = nowNs - job.failedAtNs;
@@ -214,7 +284,7 @@ final class Repairs implements MovableSegments {
         }
         job.plan = plan;
         job.reposition = plan.toReposition(extent.kind())
-                .failsRepeatedly(job.failures >= FAILURES_TO_TELL)
+                .failsRepeatedly(job.failures >= FAILURES_TO_TELL || job.isOvertaken)
                 .attach(job);
         job.isPaused = isPaused;
         if (isPaused) {
@@ -226,14 +296,9 @@ final class Repairs implements MovableSegments {
 
     /** False if it has to wait. */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
-        final Job job = (Job) Objects.requireNonNull(reposition.attachment());
+        final Job job = jobOf(reposition);
         final Extent extent = books.extent(job.extent);
-        final RepairPlan plan = extent == null
-                ? null
-                : isPicked(reposition)
-                        ? planForBalance(
-                                extent, Objects.requireNonNull(job.plan).chunk())
-                        : RepairPlan.of(extent, chunks, job.avoided);
+        final RepairPlan plan = extent == null || isCopying(job.extent) ? null : planAgain(job, reposition, extent);
         if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.require(reposition.destination())) {
             protocol.endReposition(reposition, false);
             end(job, nowNs + SOON_NS);
@@ -247,7 +312,12 @@ final class Repairs implements MovableSegments {
                 new Copy(extent, plan.index(), sources(job, plan, extent, reposition), chunk(reposition.destination()));
         job.copy = copy;
         job.destinationIncarnation = chunks.incarnation(reposition.destination());
-        jobs.put(job.extent, job);
+        final Job waiting = jobs.putIfAbsent(job.extent, job);
+        if (waiting != null) {
+            waiting.isOvertaken = !waiting.equals(job);
+            withdrawBeside(protocol, waiting);
+        }
+        copyingExtents.add(job.extent);
         copying.put(reposition.number(), copy);
         calls.start(
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
@@ -255,6 +325,16 @@ final class Repairs implements MovableSegments {
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
+    }
+
+    private @Nullable RepairPlan planAgain(final Job job, final Reposition reposition, final Extent extent) {
+        final int chunk = Objects.requireNonNull(job.plan).chunk();
+        if (isPicked(reposition)) {
+            return planForBalance(extent, chunk);
+        }
+        return job.overtaken == null
+                ? RepairPlan.of(extent, chunks, job.avoided)
+                : planBeside(RepairPlan.Action.MOVE, extent, chunk);
     }
 
     /**
@@ -318,15 +398,19 @@ final class Repairs implements MovableSegments {
         failing.remove(job.extent);
         job.avoided = 0;
         end(job, nowNs);
-        listener.onLeftBehind(
-                new StoredSegment(
-                        job.extent, extent.segments().get(copy.index()).chunk(), generation),
-                nowNs);
+        final StoredSegment left = new StoredSegment(
+                job.extent, extent.segments().get(copy.index()).chunk(), generation);
+        if (Objects.requireNonNull(job.plan).isMove()) {
+            leftovers.onMoved(left, extent);
+        }
+        listener.onLeftBehind(left, nowNs);
     }
 
     private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
-        if (!isPicked(reposition)) {
+        if (job.overtaken != null) {
+            job.overtaken.failuresBeside++;
+        } else if (!isPicked(reposition)) {
             countFailure(job, reposition);
         }
         end(job, nowNs);
@@ -354,6 +438,9 @@ final class Repairs implements MovableSegments {
 
     private void end(final Job job, final long reviewAtNs) {
         copying.remove(Objects.requireNonNull(job.reposition).number());
+        if (job.copy != null) {
+            copyingExtents.remove(job.extent);
+        }
         job.copy = null;
         job.reposition = null;
         review(job.extent, reviewAtNs);

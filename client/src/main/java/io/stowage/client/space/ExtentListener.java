@@ -79,6 +79,14 @@ public interface ExtentListener {
     default void onMoveRefused(final Reposition move) {}
 
     /**
+     * A rebuild or move was refused because it {@link Reposition#lacksDestination}, and stays in the queue. Another segment of its extent may be moved meanwhile. Called
+     * for each refusal.
+     *
+     * @param reposition that waits.
+     */
+    default void onNoDestination(final Reposition reposition) {}
+
+    /**
      * A copy must stop, because its slots go to others: no command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server tells that it has taken them back. Break it
      * off, end it with {@link ExtentProtocol#endReposition(Reposition, boolean)} as any other, and ask for it again. Its space stays reserved until then.
      *

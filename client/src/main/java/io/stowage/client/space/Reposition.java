@@ -345,6 +345,11 @@ public final class Reposition {
         return spaceClass;
     }
 
+    /** {@return whether it was last refused because no chunk has space for it, or is far enough from the other segments} */
+    public boolean lacksDestination() {
+        return refusal == ResultCode.NO_SPACE || refusal == ResultCode.NO_DOMAIN;
+    }
+
     RepositionKind kind() {
         return kind;
     }

@@ -439,6 +439,8 @@ public final class RepositionQueue {
                 refuse(segment);
                 if (isNewlyLost) {
                     listener.onUnrecoverable(segment);
+                } else if (segment.lacksDestination()) {
+                    listener.onNoDestination(segment);
                 }
             }
         }
