@@ -28,6 +28,9 @@ public interface FormerLimit extends NewDataLimit {
     /** None of them was placed. */
     void takeBack();
 
+    /** What new data may take at level 2 if it spreads over all chunks, bytes: an estimate, and more than is {@link #left} on any of them. */
+    long fillable(int pool, int tier);
+
     /** Recomputes the sums of every pool from its chunks. */
     void verify();
 }

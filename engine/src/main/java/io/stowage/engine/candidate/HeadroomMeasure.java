@@ -58,6 +58,7 @@ public final class HeadroomMeasure {
     private long newRoomBytes;
     private long newBytes;
     private long keptBytes;
+    private long fillableBytes;
     private long missingBytes;
 
     /** The domain whose loss would be the worst. */
@@ -118,6 +119,7 @@ public final class HeadroomMeasure {
         isTakenAway = takenAway;
         index.prepare();
         isFormer = cluster.level() < RulesLevel.V0_3;
+        fillableBytes = cluster.level() == RulesLevel.V0_2 ? former.fillable(pool, tier) : 0;
         widest = isFormer ? pools.width(pool, tier) : widths.widest(pool, tier);
         sum(pool, tier);
         Arrays.fill(isLost, order.poolStart(pool), order.poolEnd(pool), false);
@@ -163,7 +165,7 @@ public final class HeadroomMeasure {
     }
 
     private long left(final int pool, final int tier, final int width) {
-        return (isFormer ? former : headroom).left(pool, tier, width);
+        return isFormer ? Math.max(former.left(pool, tier, width), fillableBytes) : headroom.left(pool, tier, width);
     }
 
     private void sum(final int pool, final int tier) {
@@ -301,12 +303,32 @@ public final class HeadroomMeasure {
         worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         final long fitting = fitting(pool, tier);
+        final boolean isOnEveryPlace = cluster.level() >= RulesLevel.V0_4 && places(pool, tier, nodesApart) <= widest;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = endOf(start, worst.level.ordinal() - 1);
-            worst.consider(
-                    start, held(start, end, tier), heldBytes - fitting + fittingOn(start, end, tier, nodesApart));
+            final long held = held(start, end, tier);
+            final long beyond = heldBytes - fitting + fittingOn(start, end, tier, nodesApart);
+            // Thin segments of one extent measure differently, which sums would take for space to rebuild in.
+            final boolean hasNoPlace = isOnEveryPlace && (!nodesApart || coversItsNodes(start, end, tier));
+            worst.consider(start, held, hasNoPlace ? Math.max(held, beyond) : beyond);
         }
+    }
+
+    /** Nodes, or else chunks, that hold or take segments. */
+    private int places(final int pool, final int tier, final boolean nodesApart) {
+        int places = 0;
+        int end;
+        for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
+            end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
+            places += size(start, end, tier) > 0 ? 1 : 0;
+        }
+        return places;
+    }
+
+    private boolean coversItsNodes(final int from, final int to, final int tier) {
+        return size(order.start(from, TopologyOrder.NODE), order.end(to - 1, TopologyOrder.NODE), tier)
+                == size(from, to, tier);
     }
 
     private long fitting(final int pool, final int tier) {

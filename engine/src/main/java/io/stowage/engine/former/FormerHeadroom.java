@@ -60,6 +60,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private final TopologyOrder order;
     private final UsableCapacity usable;
     private final WorstLoss worst;
+    private final FilledChunks filled;
     private final TableBuffer shares;
     private final MaxTree stakes;
     private final long[] allocated;
@@ -86,6 +87,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
         this.order = order;
         usable = new UsableCapacity(order, this::capacityAt);
         worst = new WorstLoss(order, pools, fill, new RebuildRoom(order, pools, this, chunks.capacity()), this);
+        filled = new FilledChunks(tables, order, fill, this);
         shares = tables.memory.allocate((long) chunks.capacity() * SpaceClass.TIERS * STRIDE);
         stakes = new MaxTree(tables.memory, SpaceClass.TIERS, chunks.capacity());
         final int sums = pools.capacity() * SpaceClass.TIERS;
@@ -259,6 +261,11 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
             largest[sum] = stakes.max(tier, order.poolStart(pool), order.poolEnd(pool));
         }
         return sizes[sum] - largest[sum] - useless[sum] - allocated[sum];
+    }
+
+    @Override
+    public long fillable(final int pool, final int tier) {
+        return level == Level.NONE ? 0 : filled.fillable(pool, tier, level);
     }
 
     /** False where that is not configured, or too few nodes would be left for the widest extent. */

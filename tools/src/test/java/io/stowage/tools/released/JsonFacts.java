@@ -104,6 +104,13 @@ final class JsonFacts {
             // What a machine is made of differs.
             "probe");
 
+    /** Too small to rebuild one of the others, so that there is a finding. */
+    private static final String SMALL_NODE = """
+            {"command":"registerNode","name":"n4","dataIp":"10.0.0.4","zone":"z1","rack":"r3"}
+            {"command":"registerChunk","ip":"10.0.0.4","port":10201}
+            {"command":"keepAlive","chunk":4,"incarnation":1,"fence":"none","tiers":{"CAPACITY":{"total":1073741824}}}
+            """;
+
     private JsonFacts() {}
 
     static Set<String> commands() {
@@ -116,6 +123,8 @@ final class JsonFacts {
         final Facts facts = new Facts();
         try (OneMember member = OneMember.launch(root)) {
             member.fill();
+            Cli.answering(SMALL_NODE, "scenario", "-", "--timeout", "60", "--connect", member.address())
+                    .text();
             for (final String line : ASKED) {
                 final int bar = line.indexOf('|');
                 final String command = line.substring(0, bar).strip();

@@ -1,0 +1,74 @@
+package io.stowage.engine.former;
+
+import io.stowage.engine.candidate.PoolFill;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+
+/** The chunks as if each had taken the same share of its free space for new data. Version 0.2 estimated by it how much still fits. */
+final class FilledChunks implements RebuildRoom.Shares {
+    private static final int STEPS = 1 << 16;
+
+    private final ConfigTable config;
+    private final PoolTable pools;
+    private final ChunkSpaceTable space;
+    private final SpaceLimits limits;
+    private final TopologyOrder order;
+    private final RebuildRoom.Shares now;
+    private final WorstLoss worst;
+    private int steps;
+
+    FilledChunks(final Tables tables, final TopologyOrder order, final PoolFill fill, final RebuildRoom.Shares now) {
+        config = tables.config;
+        pools = tables.pools;
+        space = tables.chunkSpace;
+        limits = tables.limits;
+        this.order = order;
+        this.now = now;
+        worst = new WorstLoss(order, pools, fill, new RebuildRoom(order, pools, this, tables.chunks.capacity()), this);
+    }
+
+    /** The most new data after which the worst loss can still be rebuilt, bytes. */
+    long fillable(final int pool, final int tier, final RebuildHeadroom.Level level) {
+        final long extent = FormerHeadroom.width(pools, pool, tier) * config.value(Setting.EXTENT_BYTES);
+        int least = 0;
+        int most = STEPS;
+        while (least < most) {
+            steps = (least + most + 1) / 2;
+            if (worst.find(pool, tier, level, RebuildHeadroom.nodesApart(config)) >= extent) {
+                least = steps;
+            } else {
+                most = steps - 1;
+            }
+        }
+        long free = 0;
+        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
+            free += free(order.chunk(position), tier);
+        }
+        return free / STEPS * least;
+    }
+
+    @Override
+    public boolean takes(final int chunk, final int tier) {
+        return now.takes(chunk, tier);
+    }
+
+    @Override
+    public long room(final int chunk, final int tier) {
+        return Math.max(0, now.room(chunk, tier) - free(chunk, tier) / STEPS * steps);
+    }
+
+    @Override
+    public long held(final int chunk, final int tier) {
+        return now.held(chunk, tier) + free(chunk, tier) / STEPS * steps;
+    }
+
+    private long free(final int chunk, final int tier) {
+        return takes(chunk, tier) ? Math.max(0, limits.limit(chunk, tier, false) - space.allocated(chunk, tier)) : 0;
+    }
+}

@@ -1,0 +1,60 @@
+package io.stowage.engine;
+
+import static io.stowage.engine.EngineFixture.EXTENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.HeadroomQueryEncoder;
+import io.stowage.codecs.HeadroomReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.engine.state.RulesLevel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is said of the space that is left, at each feature level. */
+class HeadroomAnswersTest {
+    @Test
+    void shouldEstimateAtLevelTwoAboutWhatIsGranted() {
+        try (MoveFixture fleet = new MoveFixture(RulesLevel.V0_2)) {
+            for (int i = 0; i < 6; i++) {
+                fleet.chunk("z", "r", 400, 0);
+            }
+            assertThat(allocate(fleet)).isTrue();
+            final long told = headroom(fleet).extentsOfThree();
+
+            long granted = 0;
+            while (allocate(fleet)) {
+                granted++;
+            }
+
+            assertThat(told).isBetween(granted * 9 / 10, granted * 11 / 10);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "4, false"})
+    void shouldRebuildNothingOnAsManyNodesAsSegmentsThoughTheyDiffer(final int level, final boolean isAnyRebuilt) {
+        try (MoveFixture fleet = new MoveFixture(level)) {
+            fleet.chunks(40, "a");
+            fleet.chunks(41, "b", "c");
+            fleet.report();
+
+            assertThat(headroom(fleet).lossRebuiltBytes() > 0).isEqualTo(isAnyRebuilt);
+            assertThat(headroom(fleet).lossHeldBytes()).isBetween(40 * EXTENT, 41 * EXTENT);
+        }
+    }
+
+    private static boolean allocate(final MoveFixture fleet) {
+        final ReserveForAllocationWriter request = fleet.local.allocation(fleet.em(MoveFixture.EM, 1), 1);
+        request.item(0).extents(1).replicas((short) 3);
+        fleet.local.submit(request.encodedLength());
+        return fleet.local.allocated().items().next().result() == ResultCode.OK;
+    }
+
+    private static HeadroomReplyDecoder.RowsDecoder headroom(final MoveFixture fleet) {
+        fleet.local.submit(
+                fleet.local.begin(new HeadroomQueryEncoder(), fleet.operator()).encodedLength());
+        return fleet.local.reply(new HeadroomReplyDecoder()).rows().next();
+    }
+}
