@@ -105,6 +105,11 @@
       <validValue name="RECOVER" description="The segment is missing">0</validValue>
       <validValue name="MIGRATE" description="Balance, evacuation, topology or locality repair">1</validValue>
     </enum>
+    <enum name="Feasibility" encodingType="uint8" sinceVersion="4" description="Whether a drain can end">
+      <validValue name="NO" description="The data does not fit, wherever its segments are">0</validValue>
+      <validValue name="YES" description="It ends, wherever its segments are">1</validValue>
+      <validValue name="NOT_KNOWN" description="That depends on where the segments are, which the server does not know">2</validValue>
+    </enum>
     <enum name="MoveGoal" encodingType="uint8" sinceVersion="4" description="What a move has to achieve">
       <validValue name="NONE" description="Nothing in particular">0</validValue>
       <validValue name="SPREAD" description="The segment must share a zone, rack, brick or node with fewer segments of its extent, and with more at no level">1</validValue>
@@ -1604,9 +1609,10 @@
       <field name="fullestAfterPpm" id="25" type="uint32" description="Highest target of a chunk that stays, parts per million"/>
       <field name="widest" id="26" type="uint8" description="Segments of the widest extent; 0: none is known"/>
       <field name="tier" id="28" type="Tier" description="Tier"/>
-      <field name="feasible" id="29" type="BooleanType" description="Nothing is missing, and there are as many places as the widest extent has segments"/>
+      <field name="feasible" id="29" type="BooleanType" description="From level 4: the feasibility is YES. Below it: nothing is missing, and there are as many places as the widest extent has segments"/>
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
       <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
+      <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Tells a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

@@ -47,6 +47,9 @@ final class MoveFixture extends EngineFixture {
     private final Map<Integer, Long> versions = new HashMap<>();
     private int chunks;
 
+    /** What reports say of the extents: bit w stands for w segments. */
+    long widths = 1L << 3;
+
     MoveFixture() {
         this(RulesLevel.NEWEST);
     }
@@ -91,7 +94,7 @@ final class MoveFixture extends EngineFixture {
         report(EM, Provision.THICK, held);
     }
 
-    /** A report of extents with three segments. */
+    /** A report of extents of the {@link #widths}. */
     void report(final int em, final Provision provision, final Map<Integer, Integer> segments) {
         final Row[] rows = new TreeMap<>(segments)
                 .entrySet().stream()
@@ -101,7 +104,7 @@ final class MoveFixture extends EngineFixture {
         final long version = versions.merge(em, 2L, (old, first) -> old + 1);
         reportBegin(em, version);
         reportRows(em, version, rows);
-        local.require(reportEnd(em, version, rows.length, checksum(rows), 1L << 3));
+        local.require(reportEnd(em, version, rows.length, checksum(rows), widths));
     }
 
     /** How a reposition was answered; the destination is 0 where it was refused. */

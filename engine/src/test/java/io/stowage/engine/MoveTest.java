@@ -10,6 +10,8 @@ import io.stowage.engine.MoveFixture.Answer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where a moved segment goes, and when it has to stay or to wait. */
 class MoveTest {
@@ -166,5 +168,18 @@ class MoveTest {
         assertThat(fleet.move(1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
         fleet.endAll(MoveFixture.EM);
         assertThat(fleet.move(1, 2).destination()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 90, MOVE_UPHILL", "4, 90, NONE", "4, 91, MOVE_UPHILL"})
+    void shouldGoExactlyFivePointsUphill(final int level, final int fuller, final Reason reason) {
+        try (MoveFixture three = new MoveFixture(level)) {
+            three.chunks(85, "a");
+            three.chunks(10, "b");
+            three.chunks(fuller, "c");
+            three.report();
+
+            assertThat(three.move(1, 2).reason()).isEqualTo(reason);
+        }
     }
 }

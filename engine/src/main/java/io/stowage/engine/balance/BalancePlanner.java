@@ -13,6 +13,7 @@ import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
@@ -41,6 +42,8 @@ public final class BalancePlanner {
     private final BalanceTargets targets;
     private final Imbalance imbalance;
     private final BalanceRules rules;
+    private final BalanceSearch search;
+    private final SpaceForDrains drains;
     private final IntPredicate isRemoving;
 
     public BalancePlanner(final Tables tables, final CandidateIndex index) {
@@ -54,6 +57,8 @@ public final class BalancePlanner {
         targets = new BalanceTargets(tables, index);
         imbalance = new Imbalance(tables, index);
         rules = new BalanceRules(tables);
+        search = new BalanceSearch(tables, targets, imbalance);
+        drains = new SpaceForDrains(tables, index, targets);
         isRemoving = tables.chunks::isRemoving;
     }
 
@@ -126,22 +131,38 @@ public final class BalancePlanner {
         }
         targets.find(pool, tier, isRemoving);
         imbalance.of(targets);
+        final boolean learns = cluster.level() >= RulesLevel.V0_4;
+        if (learns && search.review(rules.moversShare(nowMs) == 1, activeMs)) {
+            targets.find(pool, tier, isRemoving);
+            imbalance.of(targets);
+        }
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         if (state == BalanceState.EVEN) {
             pools.run(pool, tier, Run.IS_RUNNING, 0);
+            if (targets.corrections().isSearching()) {
+                search.settle(activeMs);
+            }
         } else if (state == BalanceState.STARTING) {
             start(pool, tier);
+            if (learns) {
+                search.forgetDirections();
+            }
         } else if (BalanceRules.isYielding(state)) {
             // Waiting for its turn is no stall.
             pools.run(pool, tier, Run.MOVED_AT, steering.get(Field.OPEN_MS));
         }
-        final boolean moves = !imbalance.isEven()
+        final boolean moves = (!imbalance.isEven() || targets.corrections().isSearching())
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
-        final double moversShare = moves ? rules.moversShare(nowMs) : 0;
+        final boolean freesSpace = learns && drains.plan();
+        final double moversShare = moves || freesSpace ? rules.moversShare(nowMs) : 0;
         for (int position = targets.start(); position < targets.end(); position++) {
-            write(position, tier, moves, moversShare);
+            final long toFree = freesSpace ? drains.toGive(position) : 0;
+            write(position, tier, moves, toFree, moves || toFree > 0 ? moversShare : 0);
         }
-        steering.set(Field.HAS_MOVES, moves || steering.is(Field.HAS_MOVES));
+        if (learns && moves) {
+            search.planned();
+        }
+        steering.set(Field.HAS_MOVES, moves || freesSpace || steering.is(Field.HAS_MOVES));
         index.emptiest().close();
     }
 
@@ -175,19 +196,39 @@ public final class BalancePlanner {
         return Math.min(MOST_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
     }
 
-    private void write(final int position, final int tier, final boolean moves, final double moversShare) {
+    /** What should leave a chunk for balance, bytes as stored. */
+    private long surplus(final int position, final boolean isSearching) {
+        final int chunk = targets.chunk(position);
+        // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
+        final long unsure = ChunkLoads.stored(loads.unmeasured(chunk, targets.tier()), targets.thinSparsePpm());
+        if (!targets.takesPart(position) || !index.isEligible(chunk)) {
+            return 0;
+        }
+        return (isSearching ? search.toGive(position) : targets.load(position) - targets.target(position)) - unsure;
+    }
+
+    private long gainsBelow(final int position, final boolean moves) {
+        final long target = targets.takesPart(position) ? targets.target(position) : 0;
+        if (!moves) {
+            return target;
+        }
+        final boolean onlyGives = targets.corrections().keepsDirections()
+                && plan.get(targets.chunk(position), targets.tier(), PlanTable.Correction.DIRECTION) > 0
+                && target <= targets.load(position);
+        return onlyGives ? 0 : imbalance.gainsBelow(target);
+    }
+
+    private void write(
+            final int position, final int tier, final boolean moves, final long toFree, final double moversShare) {
         final int chunk = targets.chunk(position);
         final long sparsePpm = loads.sparsePpm(chunk, tier);
         final long holdings = (long) (loads.reported(chunk, tier) * moversShare);
-        // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
-        final long unsure = ChunkLoads.stored(loads.unmeasured(chunk, tier), targets.thinSparsePpm());
-        final long over = targets.takesPart(position) && index.isEligible(chunk)
-                ? targets.load(position) - unsure - targets.target(position)
-                : 0;
+        final boolean isSearching = moves && targets.corrections().isSearching() && targets.isLevelled(position);
+        final long over = toFree > 0 ? toFree : surplus(position, isSearching);
         final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
         final long out = Math.clamp((long) nominal, 0, holdings);
-        final long target = targets.takesPart(position) ? targets.target(position) : 0;
-        plan.set(chunk, tier, OfTier.TARGET, moves ? imbalance.gainsBelow(target) : target);
+        plan.set(chunk, tier, OfTier.TARGET, isSearching ? targets.highestLoad(position) : gainsBelow(position, moves));
+        plan.set(chunk, tier, PlanTable.Correction.FREES_SPACE, Long.signum(toFree));
         plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
         plan.set(chunk, tier, OfTier.THIN_SPARSE_PPM, targets.thinSparsePpm());
         plan.set(chunk, tier, OfTier.OUT, out == 0 ? 0 : Math.min(holdings, out + spareBytes(chunk)));

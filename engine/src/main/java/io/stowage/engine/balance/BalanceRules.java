@@ -51,7 +51,8 @@ public final class BalanceRules {
         final boolean isStalled = isRunning && idleMs(pool, tier) > patienceMs();
         final boolean isDone =
                 (isRunning && !isStalled) ? (imbalance.isEven() && imbalance.underWay() == 0) : !imbalance.isUneven();
-        if (isDone) {
+        final boolean searches = imbalance.needsSearch() && !isStalled && moversShare(nowMs) == 1;
+        if (isDone && !searches) {
             return BalanceState.EVEN;
         } else if (steering.is(Field.IS_PAUSED)) {
             return BalanceState.PAUSED;
@@ -70,7 +71,7 @@ public final class BalanceRules {
             return BalanceState.WAITS_FOR_SPREAD;
         } else if (isRunning && !isStalled) {
             return BalanceState.RUNNING;
-        } else if (!imbalance.canMove()) {
+        } else if (!imbalance.canMove() && !searches) {
             return BalanceState.CHUNKS_UNUSABLE;
         } else if (isStalled) {
             return BalanceState.BLOCKED;

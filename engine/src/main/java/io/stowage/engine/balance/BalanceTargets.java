@@ -3,6 +3,7 @@ package io.stowage.engine.balance;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Health;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
@@ -31,8 +32,8 @@ import java.util.function.IntPredicate;
  * </pre>
  *
  * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. An ailing chunk keeps what it has, or
- * gives what {@link FailingSources} allows. The widest extent in use sets the bounds; they are the
- * narrowest, so the targets can be reached. Allocates nothing.
+ * gives what {@link FailingSources} allows. Of the widths in use the one with the
+ * narrowest bounds counts; below level 4, the widest. {@link TargetCorrections} adds what sums cannot tell. Allocates nothing.
  */
 public final class BalanceTargets {
     /** Halvings that find a level: to a byte in a few GiB. */
@@ -52,6 +53,7 @@ public final class BalanceTargets {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final AilingSources sources;
+    private final TargetCorrections corrections;
     private final FailingSources failing;
 
     // By position.
@@ -69,12 +71,15 @@ public final class BalanceTargets {
     private final double[] most = new double[LEVELS];
     private final boolean[] binds = new boolean[LEVELS];
 
+    private int pool;
     private int tier;
+    private boolean hasThinData;
     private int start;
     private int end;
     private long thinSparsePpm;
     private long total;
     private double highestLevel;
+    private double limitLevel;
 
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
@@ -89,6 +94,7 @@ public final class BalanceTargets {
         order = index.order();
         sources = new AilingSources(tables, index);
         failing = new FailingSources(tables, index);
+        corrections = new TargetCorrections(tables);
         loads = new long[chunks.capacity()];
         targets = new long[chunks.capacity()];
         roles = new BalanceRole[chunks.capacity()];
@@ -98,27 +104,47 @@ public final class BalanceTargets {
     }
 
     /** Finds the targets of a tier of a pool, without the chunks, by their rows, that leave. */
-    public void find(final int pool, final int tierCode, final IntPredicate leaves) {
+    public void find(final int poolRow, final int tierCode, final IntPredicate leaves) {
         index.prepare();
+        pool = poolRow;
         tier = tierCode;
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
         weighThin();
-        collect(pool, leaves);
+        collect(leaves);
         final long capacity = sum(sharingCapacity, start, end);
         highestLevel = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
         if (capacity > 0) {
             final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
             // Above the high-water mark placement gives up spread, and so must a drain.
-            highestLevel = Math.max(mean, highestLevel);
-            bound(widths.widest(pool, tier));
+            highestLevel = limitLevel = Math.max(mean, highestLevel);
+            if (cluster.level() >= RulesLevel.V0_4) {
+                boundAndRaise(mean);
+            } else {
+                bound(1L << widths.widest(pool, tier), false);
+            }
             assign(
                     TopologyOrder.ZONE,
                     start,
                     end,
-                    levelFor(TopologyOrder.ZONE, start, end, (double) total, mean),
+                    levelFor(TopologyOrder.ZONE, start, end, (double) total, mean, highestLevel),
                     false);
         }
+        if (cluster.level() >= RulesLevel.V0_4) {
+            corrections.apply(this, targets, roles);
+        }
+    }
+
+    /** The high-water mark yields where the nodes cannot hold all data below it, or the domains not what they have. */
+    private void boundAndRaise(final double mean) {
+        final double usual = highestLevel;
+        highestLevel = limitLevel =
+                Math.max(usual, 1 - (double) config.value(Setting.HEADROOM_PROTECT_PPM) / ChunkLoads.WHOLE_PPM);
+        bound(widths.inUse(pool, tier), RebuildHeadroom.nodesApart(config));
+        final double forAll = levelFor(TopologyOrder.NODE, start, end, (double) total, mean, limitLevel);
+        final double forStaying =
+                levelFor(TopologyOrder.ZONE, start, end, (double) sum(stayingLoad, start, end), mean, limitLevel);
+        highestLevel = Math.max(usual, Math.max(forAll, forStaying));
     }
 
     private void weighThin() {
@@ -129,9 +155,10 @@ public final class BalanceTargets {
             nominal += space.term(chunk(position), tier, Term.THIN_NOMINAL);
         }
         thinSparsePpm = ChunkLoads.sparsePpm(used, nominal);
+        hasThinData = used > 0;
     }
 
-    private void collect(final int pool, final IntPredicate leaves) {
+    private void collect(final IntPredicate leaves) {
         total = 0;
         for (int position = start; position < end; position++) {
             final int chunk = chunk(position);
@@ -177,7 +204,8 @@ public final class BalanceTargets {
                 : chunkLoads.of(chunk, tier, chunkLoads.sparsePpm(chunk, tier), thinSparsePpm);
     }
 
-    private void bound(final int width) {
+    /** Bit w of the set stands for extents of w segments. */
+    private void bound(final long widthSet, final boolean isOneANode) {
         for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
             int domains = 0;
             double largest = 0;
@@ -186,10 +214,17 @@ public final class BalanceTargets {
                 domains += full > 0 ? 1 : 0;
                 largest = Math.max(largest, full);
             }
-            binds[at] = width > 1 && domains > 1;
+            binds[at] = widthSet >>> 2 != 0 && domains > 1;
             if (binds[at]) {
-                least[at] = (double) total / width * Math.floorDiv(width, domains);
-                most[at] = (double) total / width * Math.ceilDiv(width, domains);
+                least[at] = 0;
+                most[at] = Double.MAX_VALUE;
+                for (long left = widthSet & ~1L; left != 0; left &= left - 1) {
+                    final int width = Long.numberOfTrailingZeros(left);
+                    final int segments = isOneANode && at == TopologyOrder.NODE ? 1 : Math.ceilDiv(width, domains);
+                    least[at] = Math.max(least[at], (double) total / width * Math.floorDiv(width, domains));
+                    most[at] = Math.min(most[at], (double) total / width * segments);
+                }
+                least[at] = Math.min(least[at], most[at]);
                 binds[at] = least[at] > 0 || largest > most[at];
             }
         }
@@ -221,12 +256,13 @@ public final class BalanceTargets {
     }
 
     /** The level of fill at which an interval holds an amount. Mostly no bound is in the way, and the guess is right. */
-    private double levelFor(final int at, final int from, final int to, final double amount, final double guess) {
+    private double levelFor(
+            final int at, final int from, final int to, final double amount, final double guess, final double highest) {
         if (Math.abs(heldAt(at, from, to, guess) - amount) <= amount / (1L << HALVINGS)) {
             return guess;
         }
         double low = 0;
-        double high = highestLevel;
+        double high = highest;
         for (int i = 0; i < HALVINGS; i++) {
             final double middle = (low + high) / 2;
             if (heldAt(at, from, to, middle) < amount) {
@@ -258,12 +294,37 @@ public final class BalanceTargets {
     private void assignDomain(final int at, final int from, final int to, final double level, final boolean isBound) {
         final double free = heldAt(at - 1, from, to, level);
         final double amount = bounded(at, from, to, free);
-        final double own = levelFor(at - 1, from, to, amount, level);
+        // A domain that cannot give up what it holds stays above high water.
+        final double own = levelFor(at - 1, from, to, amount, level, limitLevel);
         assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));
     }
 
     private static long sum(final long[] before, final int from, final int to) {
         return before[to] - before[from];
+    }
+
+    /** Row of the pool. */
+    int pool() {
+        return pool;
+    }
+
+    /** Widths of its extents, a bit for each. */
+    long widths() {
+        return widths.inUse(pool, tier);
+    }
+
+    /** Whether loads change without a move or an allocation. */
+    boolean hasThinData() {
+        return hasThinData;
+    }
+
+    TargetCorrections corrections() {
+        return corrections;
+    }
+
+    /** Whether a chunk should be as full as the others, within the bounds of its domains. */
+    boolean isLevelled(final int position) {
+        return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
     }
 
     /** First position of the pool. */

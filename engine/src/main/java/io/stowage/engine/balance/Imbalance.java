@@ -5,16 +5,22 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 
 /** How far the chunks of a tier of a pool are from their {@link BalanceTargets}, summed up. Sizes are bytes as stored. */
 public final class Imbalance {
     /** Segments are whole, and none goes to where it would end fuller than it came from: nearer than this no chunk can be brought. */
-    private static final int GRAIN_EXTENTS = 2;
+    static final int GRAIN_EXTENTS = 2;
 
+    private final ClusterTable cluster;
+    private final SteeringTable steering;
+    private final BalanceRules rules;
     private final ChunkTable chunks;
     private final ConfigTable config;
     private final PlanTable plan;
@@ -40,9 +46,21 @@ public final class Imbalance {
     private boolean isUneven;
     private boolean isEven;
     private boolean isAnyShort;
+    private long lack;
+    private boolean isAllMeasured;
+    private long lowestLevelPpm;
+    private long highestLevelPpm;
+    private boolean areLevelsUneven;
+    private boolean areLevelsEven;
+    private boolean maySearch;
+    private boolean needsSearch;
+    private boolean hasJustDrained;
     private boolean canEmptyFailing;
 
     public Imbalance(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        steering = tables.steering;
+        rules = new BalanceRules(tables);
         chunks = tables.chunks;
         config = tables.config;
         plan = tables.plan;
@@ -56,6 +74,11 @@ public final class Imbalance {
         fullestPpm = fullestAfterPpm = offPpm = 0;
         emptiestPpm = emptiestAfterPpm = Integer.MAX_VALUE;
         takingPart = bound = leftOut = 0;
+        lack = highestLevelPpm = 0;
+        lowestLevelPpm = Integer.MAX_VALUE;
+        maySearch = cluster.level() >= RulesLevel.V0_4;
+        hasJustDrained = areLevelsUneven = false;
+        areLevelsEven = isAllMeasured = true;
         for (int position = targets.start(); position < targets.end(); position++) {
             add(targets, position);
         }
@@ -70,6 +93,17 @@ public final class Imbalance {
                 judge(targets, position);
             }
         }
+        final long gapPpm = highestLevelPpm - lowestLevelPpm;
+        final long startPpm = config.value(Setting.BALANCE_START_PPM);
+        // The bounds may be too narrow: nobody knows how much data each width has, nor what placement did above high
+        // water.
+        final boolean mayGetEvener = bound > 0
+                && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM)
+                        ? gapPpm > startPpm
+                        : Long.bitCount(targets.widths()) > 1 && gapPpm > 2 * startPpm);
+        needsSearch = maySearch
+                && (targets.corrections().isSearching()
+                        || (mayGetEvener && !targets.corrections().isSettled()));
     }
 
     private void add(final BalanceTargets targets, final int position) {
@@ -78,6 +112,16 @@ public final class Imbalance {
         final long capacity = targets.capacity(position);
         held += load;
         segments += chunks.segments(chunk, targets.tier());
+        if (targets.role(position) == BalanceRole.LEAVES && cluster.level() >= RulesLevel.V0_4) {
+            maySearch &= load == 0;
+            hasJustDrained |= steering.get(SteeringTable.Field.TICK_AT)
+                            - plan.get(chunk, targets.tier(), PlanTable.OfTier.DRAINED_AT)
+                    < rules.tailMs();
+        } else if (targets.isLevelled(position)) {
+            maySearch &= index.isEligible(chunk);
+            lowestLevelPpm = Math.min(lowestLevelPpm, ChunkLoads.ppm(load, capacity));
+            highestLevelPpm = Math.max(highestLevelPpm, ChunkLoads.ppm(load, capacity));
+        }
         if (!targets.takesPart(position)) {
             toGo += load - targets.target(position);
             leftOut += targets.role(position) == BalanceRole.LEFT_OUT && capacity > 0 ? 1 : 0;
@@ -87,6 +131,8 @@ public final class Imbalance {
         takingPart++;
         bound += targets.role(position) == BalanceRole.BOUND ? 1 : 0;
         surplus += Math.max(0, over);
+        isAllMeasured &= loads.unmeasured(chunk, targets.tier()) == 0;
+        lack += Math.max(0, -over);
         largestLack = Math.max(largestLack, -over);
         underWay += ChunkLoads.stored(plan.leaving(chunk, targets.tier()), loads.sparsePpm(chunk, targets.tier()));
         if (index.isEligible(chunk)) {
@@ -102,7 +148,10 @@ public final class Imbalance {
     /** What a chunk lacks counts only as far as others have too much: the rest comes with a drain or a rebuild. */
     private void judge(final BalanceTargets targets, final int position) {
         final long over = targets.load(position) - targets.target(position);
-        final long off = over > 0 ? over : Math.min(-over, surplus);
+        // Where chunks keep their directions, a surplus may be left that none will take.
+        final long off = over > 0
+                ? (targets.corrections().keepsDirections() && isAllMeasured ? Math.min(over, lack) : over)
+                : Math.min(-over, surplus);
         final long capacity = targets.capacity(position);
         offPpm = Math.max(offPpm, ChunkLoads.ppm(off, capacity));
         if (targets.isSource(position) && hasSegmentToGive(targets, position)) {
@@ -113,7 +162,14 @@ public final class Imbalance {
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
             isEven = false;
             isAnyShort |= over < 0;
-            isUneven |= off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
+            // A tight drain fills whatever has space, and what it left above high water should not stay there.
+            final boolean isOverfilled = hasJustDrained
+                    && over > 0
+                    && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM));
+            final boolean isFar = off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
+            isUneven |= isFar || isOverfilled;
+            areLevelsEven &= !targets.isLevelled(position);
+            areLevelsUneven |= (isFar || isOverfilled) && targets.isLevelled(position);
         }
     }
 
@@ -127,6 +183,36 @@ public final class Imbalance {
     /** Whether a chunk is so far off that balance starts. */
     boolean isUneven() {
         return isUneven;
+    }
+
+    /** As {@link #isUneven}, of the sound chunks alone. */
+    boolean areLevelsUneven() {
+        return areLevelsUneven;
+    }
+
+    /** As {@link #isEven}, of the sound chunks alone. */
+    boolean areLevelsEven() {
+        return areLevelsEven;
+    }
+
+    /** Whether refusals tell what the extents allow: no chunk is away, and no drain runs. */
+    boolean maySearch() {
+        return maySearch;
+    }
+
+    /** Whether a {@link BalanceSearch} runs, or has to before the pool counts as even. */
+    boolean needsSearch() {
+        return needsSearch;
+    }
+
+    /** Whether no thin segment counts twice. */
+    boolean isAllMeasured() {
+        return isAllMeasured;
+    }
+
+    /** Fill of the emptiest sound chunk. */
+    long lowestLevelPpm() {
+        return lowestLevelPpm;
     }
 
     /** Whether all are so near that balance ends. */

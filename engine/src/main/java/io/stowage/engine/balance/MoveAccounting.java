@@ -14,6 +14,7 @@ import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Feedback;
 import io.stowage.engine.state.PoolTable.Run;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
@@ -55,10 +56,42 @@ public final class MoveAccounting {
 
     /** Whether the plan still wants anything off a chunk. An extent manager may not have heard yet that it does not. */
     public boolean isWanted(final int chunk, final int tier, final long nowMs) {
+        if (freesSpace(chunk, tier)) {
+            return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0;
+        }
         return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0
                 && plan.get(chunk, OfChunk.IS_LEFT_OUT) == 0
                 && rules.isOpen(nowMs)
                 && !rules.waitsForRecovery(chunks.pool(chunk), nowMs);
+    }
+
+    /** Whether the moves that the plan wants off a chunk serve a drain: they have its limits, and no pause stops them. */
+    public boolean freesSpace(final int chunk, final int tier) {
+        return plan.get(chunk, tier, PlanTable.Correction.FREES_SPACE) != 0;
+    }
+
+    /** A destination was sought for a move that the plan wants; one that only lacks a slot counts as found. */
+    public void sought(final int chunk, final int tier, final boolean isFound) {
+        if (cluster.level() < RulesLevel.V0_4) {
+            return;
+        }
+        if (!freesSpace(chunk, tier)) {
+            pools.set(chunks.pool(chunk), tier, isFound ? Feedback.HAS_PROGRESS : Feedback.HAS_REFUSAL, true);
+        } else if (isFound) {
+            pools.set(chunks.pool(chunk), tier, Feedback.HAS_FREED, true);
+        }
+    }
+
+    /** No chunk takes a segment that is to be moved or rebuilt. */
+    public void unplaced(final int chunk, final int tier, final long bytes) {
+        if (cluster.level() >= RulesLevel.V0_4 && chunks.isRemoving(chunk)) {
+            final int pool = chunks.pool(chunk);
+            pools.feedback(
+                    pool,
+                    tier,
+                    Feedback.UNPLACED_BYTES,
+                    Math.max(bytes, pools.feedback(pool, tier, Feedback.UNPLACED_BYTES)));
+        }
     }
 
     /** Whether moves that repair spread are granted now. */

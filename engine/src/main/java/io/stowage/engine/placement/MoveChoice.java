@@ -13,6 +13,8 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Feedback;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
@@ -27,10 +29,14 @@ import java.util.function.IntPredicate;
  * that will do. {@code io.stowage.model.placement.MoveRules} says the same in lists.
  */
 public final class MoveChoice {
+    /** More than the error of a difference of two fills. */
+    private static final double ROUNDING_PPM = 1e-6;
+
     private final ClusterTable cluster;
     private final PlanTable plan;
     private final ChunkTable chunks;
     private final NodeTable nodes;
+    private final PoolTable pools;
     private final ConfigTable config;
     private final ChunkSpaceTable space;
     private final DiskTable disks;
@@ -60,6 +66,7 @@ public final class MoveChoice {
         plan = tables.plan;
         chunks = tables.chunks;
         nodes = tables.nodes;
+        pools = tables.pools;
         config = tables.config;
         space = tables.chunkSpace;
         disks = tables.disks;
@@ -142,6 +149,33 @@ public final class MoveChoice {
             }
         }
         return refuse(Reason.SPREAD_NOT_IMPROVED);
+    }
+
+    /** As {@link #choose}, off a full chunk that a drain needs: of the chunks with more free space the best by spread, health and free space. */
+    public int chooseToFreeSpace(final PlacementRequest asked, final int from) {
+        begin(asked, from, MovePurpose.BALANCE);
+        final boolean takesAny = pools.is(asked.pool(), tier, Feedback.MAY_LOWER_SPREAD);
+        final long least = freeBytes(source) + loads.ofSegment(source, asked.spaceClass(), asked.segmentBytes());
+        int best = RowTable.NONE;
+        int bestFlaws = takesAny ? Integer.MAX_VALUE : 0;
+        for (int at = order.poolStart(asked.pool()); at < order.poolEnd(asked.pool()); at++) {
+            final int chunk = order.chunk(at);
+            if (freeBytes(chunk) > least && placement.takes(chunk)) {
+                final int flaws = (keepsSpread(chunk) ? 0 : 2) + (disks.isAiling(chunk) ? 1 : 0);
+                if (flaws < bestFlaws
+                        || (flaws == bestFlaws && (best == RowTable.NONE || freeBytes(chunk) > freeBytes(best)))) {
+                    best = chunk;
+                    bestFlaws = flaws;
+                }
+            }
+        }
+        return best == RowTable.NONE
+                ? refuse(Reason.SIBLINGS_IN_THE_WAY)
+                : withSlot(placement.place(best, TopologyOrder.NODE));
+    }
+
+    private long freeBytes(final int chunk) {
+        return limits.limit(chunk, tier, true) - loads.of(chunk, tier);
     }
 
     private void begin(final PlacementRequest asked, final int from, final MovePurpose why) {
@@ -310,15 +344,18 @@ public final class MoveChoice {
         return limits.staysBelowHighWater(chunk, tier, request.segmentBytes());
     }
 
-    /** Whether a chunk ends no fuller than the source. */
+    /** Whether a chunk ends no fuller than the source; while balance searches, emptier by a margin. */
     private boolean isDownhill(final int chunk) {
         final long weight = loads.ofSegment(source, request.spaceClass(), request.segmentBytes());
-        return fill(chunk, weight) <= fill(source, -weight);
+        final long marginPpm =
+                purpose == MovePurpose.BALANCE ? pools.feedback(request.pool(), tier, Feedback.MARGIN_PPM) : 0;
+        return fill(chunk, weight) + (double) marginPpm / ChunkLoads.WHOLE_PPM <= fill(source, -weight);
     }
 
     /** Moves among chunks that are about as full are the extent manager's business; beyond that balance would undo them. */
     private boolean isUphill(final int chunk) {
-        return (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM > config.value(Setting.BALANCE_START_PPM);
+        final double ppm = (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM;
+        return ppm - (cluster.level() >= RulesLevel.V0_4 ? ROUNDING_PPM : 0) > config.value(Setting.BALANCE_START_PPM);
     }
 
     private double fill(final int chunk, final long moreBytes) {

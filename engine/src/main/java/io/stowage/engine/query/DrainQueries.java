@@ -3,12 +3,14 @@ package io.stowage.engine.query;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.DrainQueryDecoder;
 import io.stowage.codecs.DrainReplyEncoder;
+import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemovalQueryDecoder;
 import io.stowage.codecs.RemovalReplyEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.balance.BalanceTargets;
+import io.stowage.engine.balance.DrainBounds;
 import io.stowage.engine.balance.Imbalance;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.HeadroomMeasure;
@@ -54,6 +56,7 @@ final class DrainQueries {
     private final HeadroomMeasure headroom;
     private final BalanceTargets targets;
     private final Imbalance imbalance;
+    private final DrainBounds bounds;
     private final TimeLeft time;
     private final SpreadShortfall shortfall;
     private final boolean[] isInSet;
@@ -66,6 +69,8 @@ final class DrainQueries {
     private final DrainReplyEncoder drainReply = new DrainReplyEncoder();
     private final RemovalQueryDecoder removalQuery = new RemovalQueryDecoder();
     private final RemovalReplyEncoder removalReply = new RemovalReplyEncoder();
+    private Feasibility feasibility = Feasibility.YES;
+    private long missingBytes;
 
     DrainQueries(
             final Tables tables,
@@ -86,6 +91,7 @@ final class DrainQueries {
         this.headroom = headroom;
         this.targets = targets;
         imbalance = new Imbalance(tables, index);
+        bounds = new DrainBounds(tables, index, targets);
         time = new TimeLeft(cluster);
         shortfall = new SpreadShortfall(tables, order, targets);
         isInSet = new boolean[chunks.capacity()];
@@ -124,6 +130,7 @@ final class DrainQueries {
                 targets.find(pool, tier, leaves);
                 imbalance.of(targets);
                 headroom.measure(pool, tier, leaves);
+                judge();
                 encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
                 reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
@@ -147,7 +154,9 @@ final class DrainQueries {
         boolean isFeasible = true;
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             if (isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier]) {
+                targets.find(chunks.pool(chunk), tier, leaves);
                 headroom.measure(chunks.pool(chunk), tier, leaves);
+                judge();
                 bytes += loads.reported(chunk, tier);
                 pendingBytes +=
                         space.term(chunk, tier, Term.THICK_PENDING) + space.term(chunk, tier, Term.THIN_PENDING);
@@ -222,7 +231,8 @@ final class DrainQueries {
                 .idleMs(Math.min(idleMs, runningMs))
                 .soonestMs(time.soonestMs())
                 .latestMs(time.latestMs())
-                .feasible(isFeasible(heldBytes + leftBytes) ? BooleanType.TRUE : BooleanType.FALSE);
+                .feasible(isFeasible(heldBytes + leftBytes) ? BooleanType.TRUE : BooleanType.FALSE)
+                .feasibility(isFeasible(heldBytes + leftBytes) ? Feasibility.YES : feasibility);
     }
 
     private void encodeAfterwards(final DrainReplyEncoder.RowsEncoder row, final int pool, final int tier) {
@@ -232,7 +242,7 @@ final class DrainQueries {
         }
         final boolean losesDomains = loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK);
         final long spreadMissingBytes = (losesDomains || !isFeasible(leavingBytes)) ? 0 : spreadMissingBytes();
-        row.missingBytes(headroom.missingBytes())
+        row.missingBytes(missingBytes)
                 .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
                 .pool(pools.id(pool))
                 .places(places())
@@ -260,9 +270,22 @@ final class DrainQueries {
         return bytes < config.value(Setting.EXTENT_BYTES) / 2 ? 0 : bytes;
     }
 
+    /** By the targets and the headroom that were found last. */
+    private void judge() {
+        if (cluster.level() >= RulesLevel.V0_4) {
+            feasibility = bounds.judge(leaves);
+            // The headroom counts the rebuilds too, which get their space first.
+            missingBytes = Math.max(bounds.missingBytes(), feasibility == Feasibility.NO ? headroom.missingBytes() : 0);
+        } else {
+            missingBytes = headroom.missingBytes();
+            feasibility =
+                    missingBytes == 0 && places() >= Math.max(1, headroom.widest()) ? Feasibility.YES : Feasibility.NO;
+        }
+    }
+
     /** What holds nothing can always go. */
     private boolean isFeasible(final long heldBytes) {
-        return heldBytes == 0 || (headroom.missingBytes() == 0 && places() >= Math.max(1, headroom.widest()));
+        return heldBytes == 0 || feasibility == Feasibility.YES;
     }
 
     private int places() {

@@ -84,6 +84,9 @@ public final class RepositionItem extends ReservationItem {
     /** A move of the purpose {@link MovePurpose#OWN} that has to improve the spread. */
     private boolean isForSpread;
 
+    /** A move of the purpose {@link MovePurpose#BALANCE} that makes room for a drain. */
+    private boolean freesSpace;
+
     private int replace;
     private int urgency;
     private int spaceClass;
@@ -150,8 +153,9 @@ public final class RepositionItem extends ReservationItem {
         isForSpread = goal == MoveGoal.SPREAD && purpose != null && !chunks.isRemoving(replace);
         purpose = isForSpread ? MovePurpose.OWN : purpose;
         urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
+        freesSpace = purpose == MovePurpose.BALANCE && moves.freesSpace(replace, item.tierRaw() & 1);
         // A segment must not find less room while its chunk lives than once that has died.
-        final boolean protects = !isMove || (purpose != null && chunks.isRemoving(replace));
+        final boolean protects = !isMove || freesSpace || (purpose != null && chunks.isRemoving(replace));
         spaceClass = SpaceClass.of(item.tierRaw() & 1, item.provisionRaw() & 1, item.priorityRaw() & 1);
         segmentBytes = wantedBytes == 0 ? nominalSize.of(data) : wantedBytes;
         request.reset(poolOf(replace), spaceClass, 1, segmentBytes, protects, false);
@@ -264,6 +268,9 @@ public final class RepositionItem extends ReservationItem {
             awaitSources(em);
         } else {
             place(em, version, timestampMs);
+            if (purpose == MovePurpose.BALANCE) {
+                moves.sought(replace, SpaceClass.tier(spaceClass), isGranted() || result() == ResultCode.NO_SLOT);
+            }
         }
         if (purpose == MovePurpose.BALANCE) {
             moves.answered(em, result());
@@ -353,6 +360,9 @@ public final class RepositionItem extends ReservationItem {
                 awaitDestination(em);
             } else {
                 refuseForChunks();
+                if (replace != RowTable.NONE) {
+                    moves.unplaced(replace, SpaceClass.tier(spaceClass), segmentBytes);
+                }
             }
         } else {
             grant.segments().set(0, destination, isFirst ? firstPosition : placement.position());
@@ -369,6 +379,9 @@ public final class RepositionItem extends ReservationItem {
     private int choose() {
         placement.begin(request);
         placement.beginExtent();
+        if (freesSpace) {
+            return moveChoice.chooseToFreeSpace(request, replace);
+        }
         if (isForSpread) {
             return moveChoice.chooseForSpread(request, replace);
         }

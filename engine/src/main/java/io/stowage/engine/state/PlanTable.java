@@ -8,15 +8,28 @@ import io.stowage.engine.table.TableMemory;
  *
  * <pre>
  *  8 bytes a field, in the order of the enums:   OfChunk | OfTier of CAPACITY | OfTier of PERFORMANCE
+ *  from level 4 on:                              Correction of CAPACITY | Correction of PERFORMANCE
  * </pre>
  */
 public final class PlanTable extends RowTable {
     private static final int TIERS = OfChunk.values().length * Long.BYTES;
     private static final int TIER_STRIDE = OfTier.values().length * Long.BYTES;
-    private static final int STRIDE = TIERS + SpaceClass.TIERS * TIER_STRIDE;
+    private static final int CORRECTIONS = TIERS + SpaceClass.TIERS * TIER_STRIDE;
+    private static final int CORRECTION_STRIDE = Correction.values().length * Long.BYTES;
+    private static final int STRIDE = CORRECTIONS + SpaceClass.TIERS * CORRECTION_STRIDE;
 
     /** The table came with the third level of the rules. */
-    private static final int[] ROW_LENGTHS = {0, 0, STRIDE};
+    private static final int[] ROW_LENGTHS = {0, 0, CORRECTIONS, STRIDE};
+
+    /** Where the plan departs from what sums say of a chunk. */
+    public enum Correction {
+        /** What it held beyond its target when no move was left, bytes; negative: less. */
+        OFFSET,
+        /** 1: it gives in this run; -1: it gains; 0: not decided. */
+        DIRECTION,
+        /** Whether what leaves it frees space for a drain. */
+        FREES_SPACE
+    }
 
     public enum OfChunk {
         IS_LEFT_OUT,
@@ -79,6 +92,15 @@ public final class PlanTable extends RowTable {
         buffer.putLong(at(chunk, tier, field), value);
     }
 
+    public long get(final int chunk, final int tier, final Correction field) {
+        return buffer.getLong(at(chunk, tier, field));
+    }
+
+    public void set(final int chunk, final int tier, final Correction field, final long value) {
+        reach(chunk);
+        buffer.putLong(at(chunk, tier, field), value);
+    }
+
     public void add(final int chunk, final int tier, final OfTier field, final long delta) {
         set(chunk, tier, field, get(chunk, tier, field) + delta);
     }
@@ -106,6 +128,10 @@ public final class PlanTable extends RowTable {
         while (chunk >= highWater()) {
             take();
         }
+    }
+
+    private int at(final int chunk, final int tier, final Correction field) {
+        return offset(chunk) + CORRECTIONS + tier * CORRECTION_STRIDE + field.ordinal() * Long.BYTES;
     }
 
     private int at(final int chunk, final int tier, final OfTier field) {

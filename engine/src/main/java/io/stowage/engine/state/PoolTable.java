@@ -12,6 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * <pre>
  *  0 id   4 chunks   8 name (64)   72 segments of the widest extent, a tier   74 of the narrowest; 0: as the widest
  *  from level 3 of the rules on: 80 the {@link Run} of each tier, 8 bytes a field
+ *  from level 4 on: the {@link Feedback} of each tier
  * </pre>
  */
 public final class PoolTable extends RowTable {
@@ -22,7 +23,35 @@ public final class PoolTable extends RowTable {
     private static final int NARROWEST = Short.BYTES;
     private static final int RUNS = WIDTH + SpaceClass.TIERS * Integer.BYTES;
     private static final int RUN_STRIDE = Run.values().length * Long.BYTES;
-    private static final int[] ROW_LENGTHS = {RUNS, RUNS, RUNS + SpaceClass.TIERS * RUN_STRIDE};
+    private static final int FEEDBACK = RUNS + SpaceClass.TIERS * RUN_STRIDE;
+    private static final int FEEDBACK_STRIDE = Feedback.values().length * Long.BYTES;
+    private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, FEEDBACK + SpaceClass.TIERS * FEEDBACK_STRIDE};
+
+    /** What the planner of a tier has learned from the moves that were asked for. */
+    public enum Feedback {
+        /** Hash of the chunks and their roles, for which it holds. */
+        LAYOUT,
+        /** Whether balance takes any move to an emptier chunk, whatever the targets. */
+        IS_SEARCHING,
+        /** So much emptier that chunk has to stay, parts per million. */
+        MARGIN_PPM,
+        /** When the search ended, by the clock without pauses; 0: it has not. */
+        SETTLED_AT,
+        /** Whether a move for balance was granted since the last plan, or waited for a slot. */
+        HAS_PROGRESS,
+        /** Whether one found no destination since. */
+        HAS_REFUSAL,
+        /** Plans in a row with refusals and no progress. */
+        FRUITLESS_PLANS,
+        /** The largest segment of a drain that found no destination since the last plan, nominal bytes. */
+        UNPLACED_BYTES,
+        /** Whether the last plan freed space for a drain. */
+        IS_FREEING,
+        /** Whether such a move was granted since, or waited for a slot. */
+        HAS_FREED,
+        /** Whether such moves may lower the spread. */
+        MAY_LOWER_SPREAD
+    }
 
     /** How the balance of a tier goes. */
     public enum Run {
@@ -162,6 +191,22 @@ public final class PoolTable extends RowTable {
 
     public void run(final int row, final int tier, final Run field, final long value) {
         buffer.putLong(offset(row) + RUNS + tier * RUN_STRIDE + field.ordinal() * Long.BYTES, value);
+    }
+
+    public long feedback(final int row, final int tier, final Feedback field) {
+        return buffer.getLong(offset(row) + FEEDBACK + tier * FEEDBACK_STRIDE + field.ordinal() * Long.BYTES);
+    }
+
+    public void feedback(final int row, final int tier, final Feedback field, final long value) {
+        buffer.putLong(offset(row) + FEEDBACK + tier * FEEDBACK_STRIDE + field.ordinal() * Long.BYTES, value);
+    }
+
+    public boolean is(final int row, final int tier, final Feedback field) {
+        return feedback(row, tier, field) != 0;
+    }
+
+    public void set(final int row, final int tier, final Feedback field, final boolean value) {
+        feedback(row, tier, field, value ? 1 : 0);
     }
 
     /** Writes a pool's name. */

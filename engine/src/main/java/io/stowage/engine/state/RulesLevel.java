@@ -42,6 +42,7 @@ public final class RulesLevel {
      * A drain waits for an unavailable chunk that would keep the spread, and its preview counts the free space of each rack and zone. Zone and
      * spread decide among critical hosts. A reported extent width counts although it was never granted.
      * A failing disk is emptied wherever the spread allows, and the health budget limits how many are at once. I/O errors count, a missing measurement does not.
+     * Targets respect every width in use, and balance learns from refusals which it cannot reach. Full chunks free space for a drain, whose feasibility may be unknown.
      */
     public static final int V0_4 = 4;
 

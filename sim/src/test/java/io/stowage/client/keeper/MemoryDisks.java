@@ -23,6 +23,11 @@ final class MemoryDisks implements Disks {
         boolean isUp = true;
         boolean refusesWrites;
         boolean refusesReads;
+        boolean reportsFailure;
+        long bytes = 200 * Store.MIB;
+
+        /** What it measures of thin data beyond that of its segments. */
+        long thinDriftBytes;
 
         long generation(final long extent) {
             return files.getOrDefault(new Name(extent, chunk), 0L);

@@ -52,7 +52,7 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A block store in one thread, on a clock of its own: the real engine, protocol and keeper, with table and disks in memory. Each disk is a node. */
+/** A block store in one thread, on a clock of its own: the real engine, protocol and keeper, with table and disks in memory. Each disk is a node, unless one is named. */
 final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     static final long MIB = 1 << 20;
     static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
@@ -64,7 +64,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     private static final long STEP_MS = 100;
     private static final long KEEP_ALIVE_MS = 2_000;
-    private static final long DISK_BYTES = 200 * MIB;
+    private static final short SPARE_LOW = 1;
 
     final MemoryDisks disks;
     final List<String> errors = new ArrayList<>();
@@ -187,12 +187,24 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         return register(port);
     }
 
+    Disk addDisk(final int node, final long bytes) {
+        final int port = disks.all.size() + 1;
+        final Disk disk = new Disk();
+        disk.bytes = bytes;
+        disks.all.put(port, disk);
+        return register(port, node);
+    }
+
     /** The disk at a port gets whatever id is next. */
     Disk register(final int port) {
-        final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + port);
-        server.require(server.registerNode(operator, ip, "n" + port, zone, rack, ""));
-        server.require(server.registerChunk(operator, ip, port, "", DISK_BYTES, 0));
+        return register(port, port);
+    }
+
+    private Disk register(final int port, final int node) {
+        final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + node);
         final Disk disk = Objects.requireNonNull(disks.all.get(port));
+        server.require(server.registerNode(operator, ip, "n" + node, zone, rack, ""));
+        server.require(server.registerChunk(operator, ip, port, "", disk.bytes, 0));
         disk.chunk = server.registeredChunk();
         fences.put(port, -1L);
         keepAlive(port, disk);
@@ -203,9 +215,15 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         if (disk.isUp && fences.containsKey(port)) {
             final KeepAliveWriter keepAlive = server.keepAlive(
                     new Sender(Role.CHUNK, disk.chunk, disk.incarnation, 10L + port), fences.get(port));
+            if (disk.reportsFailure) {
+                keepAlive.fields().diskWarnings(SPARE_LOW);
+            }
             keepAlive
-                    .tier(Tier.CAPACITY, DISK_BYTES)
-                    .thinUsedNormal(thinUsedBytes + thinBytesPerSegment * disk.files.size());
+                    .tier(Tier.CAPACITY, disk.bytes)
+                    .thinUsedNormal(Math.clamp(
+                            thinUsedBytes + thinBytesPerSegment * disk.files.size() + disk.thinDriftBytes,
+                            0,
+                            disk.bytes));
             if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
                 fences.put(port, server.fence());
             }

@@ -96,6 +96,8 @@ final class Drain {
                 List.copyOf(left),
                 "feasible",
                 contract.lack().isEmpty(),
+                "feasibility",
+                contract.feasibility(),
                 "lack",
                 contract.lack().orElse(""),
                 "pools",

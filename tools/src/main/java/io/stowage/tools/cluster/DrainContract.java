@@ -3,6 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.codecs.Feasibility;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.MoveWords;
@@ -10,11 +11,13 @@ import io.stowage.server.health.Moves;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the server says about emptying a set of chunks: whether it can be done, how far it is, and what is left afterwards. */
@@ -36,11 +39,15 @@ final class DrainContract {
         // To the server an empty set is that of all chunks which leave.
         final Collection<Integer> named = areAll ? List.of() : chunks;
         rows = isSteered && !chunks.isEmpty() ? state.moves().drain(named) : List.of();
-        shortfalls =
-                rows.stream().anyMatch(DrainRow::lessSpread) ? state.moves().drainShortfall(named) : List.of();
+        shortfalls = rows.stream().anyMatch(row -> row.lessSpread() || !row.feasible())
+                ? state.moves().drainShortfall(named)
+                : List.of();
         isByNode = MinSpread.isNode(state.config());
         lack = isSteered
-                ? rows.stream().filter(row -> !row.feasible()).findFirst().map(this::lack)
+                ? rows.stream()
+                        .filter(row -> !row.feasible())
+                        .min(Comparator.comparing(this::feasibility))
+                        .map(this::lack)
                 : new RoomToLeave(state, fleet, Set.copyOf(chunks)).lack();
     }
 
@@ -57,6 +64,24 @@ final class DrainContract {
     /** What is lacking, and what helps; none where it is feasible. */
     Optional<String> lack() {
         return lack;
+    }
+
+    Feasibility feasibility() {
+        if (lack.isEmpty()) {
+            return Feasibility.YES;
+        }
+        return rows.isEmpty() || rows.stream().anyMatch(row -> feasibility(row) == Feasibility.NO)
+                ? Feasibility.NO
+                : Feasibility.NOT_KNOWN;
+    }
+
+    private Feasibility feasibility(final DrainRow row) {
+        if (row.feasible()) {
+            return Feasibility.YES;
+        }
+        return shortfallOf(row).anyMatch(each -> each.feasibility() == Feasibility.NOT_KNOWN)
+                ? Feasibility.NOT_KNOWN
+                : Feasibility.NO;
     }
 
     long leftBytes() {
@@ -82,6 +107,9 @@ final class DrainContract {
     }
 
     String time() {
+        if (feasibility() == Feasibility.NOT_KNOWN) {
+            return "not known";
+        }
         return lack.isPresent() ? "without end, until there is room" : MoveWords.range(soonestMs(), latestMs());
     }
 
@@ -126,7 +154,13 @@ final class DrainContract {
 
     private void addTo(final Lines lines, final DrainRow row) {
         lines.add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
-                .add("feasible", row.feasible() ? "yes" : "no: " + lack(row))
+                .add(
+                        "feasible",
+                        switch (feasibility(row)) {
+                            case YES -> "yes";
+                            case NOT_KNOWN -> "not known: " + lack(row);
+                            default -> "no: " + lack(row);
+                        })
                 .add(
                         "to move",
                         row.leftBytes() == 0
@@ -158,6 +192,7 @@ final class DrainContract {
                         "name", fleet.poolName(row.pool()),
                         "tier", row.tier(),
                         "feasible", row.feasible(),
+                        "feasibility", feasibility(row),
                         "missingBytes", row.missingBytes(),
                         "places", row.places(),
                         "widest", row.widest(),
@@ -189,6 +224,12 @@ final class DrainContract {
     /** What a drain that is not feasible lacks, and what helps. */
     private String lack(final DrainRow row) {
         final String where = where(row);
+        final boolean isUnknown = feasibility(row) == Feasibility.NOT_KNOWN;
+        if (isUnknown && row.places() >= row.widest()) {
+            return "the chunks that stay in " + where + " may lack up to " + Text.bytes(row.missingBytes())
+                    + " of free space, depending on where the segments are; to be sure, first add disks"
+                    + (isByNode ? " to the smallest nodes" : "") + ", or delete data";
+        }
         if (row.places() < Math.max(1, row.widest())) {
             return where + (row.widest() == 0 ? "" : " has extents of " + Text.count(row.widest(), "segment") + ", and")
                     + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk")
@@ -218,10 +259,11 @@ final class DrainContract {
     }
 
     private long spreadMissingBytes(final DrainRow row) {
-        return shortfalls.stream()
-                .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
-                .mapToLong(DrainShortfallRow::missingBytes)
-                .sum();
+        return shortfallOf(row).mapToLong(DrainShortfallRow::missingBytes).sum();
+    }
+
+    private Stream<DrainShortfallRow> shortfallOf(final DrainRow row) {
+        return shortfalls.stream().filter(each -> each.pool() == row.pool() && each.tier() == row.tier());
     }
 
     private static String losable(final DrainRow row) {

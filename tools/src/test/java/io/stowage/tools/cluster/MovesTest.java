@@ -145,6 +145,15 @@ class MovesTest {
     }
 
     @Test
+    void shouldSayThatTheEndOfADrainToTheLimitIsNotKnown() {
+        holds(792, 792, 792, 792, 792);
+        site.run("{'command':'removeChunk','chunk':1}");
+
+        assertThat(status())
+                .contains("feasible not known: the chunks that stay in pool default (CAPACITY tier) may lack up to");
+    }
+
+    @Test
     void shouldSayThatADrainWaitsForItsRackNeighbour() {
         threeRacks();
         holds(100, 100, 100, 100, 200);

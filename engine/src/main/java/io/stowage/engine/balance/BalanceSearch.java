@@ -1,0 +1,161 @@
+package io.stowage.engine.balance;
+
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.Correction;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Feedback;
+import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SteeringTable;
+import io.stowage.engine.state.Tables;
+
+/**
+ * Ends a run whose targets the extents do not allow, from level 4 on. Targets come from sums, which know neither preferred zones nor how much data each width has.
+ *
+ * <pre>
+ *  towards the targets --only refusals--&gt; any move to an emptier chunk --only refusals--&gt; settled: the loads are the targets
+ *          ^-------------------------- other chunks or roles, uneven again, or a day later ---+
+ * </pre>
+ *
+ * Every move of the search lowers the sum of the squared fills, so it ends.
+ */
+final class BalanceSearch {
+    /** One plan may be lost to a late heartbeat, or to an unlucky sample of segments. */
+    private static final int FRUITLESS_PLANS = 2;
+
+    /** A chunk gives this part of its lead in one plan: others fill the same destinations meanwhile. */
+    private static final int PLANS_TO_LEVEL = 4;
+
+    private static final long SETTLED_MS = 24 * 3_600_000L;
+
+    private final ConfigTable config;
+    private final SteeringTable steering;
+    private final PoolTable pools;
+    private final PlanTable plan;
+    private final BalanceTargets targets;
+    private final Imbalance imbalance;
+    private final BalanceRules rules;
+
+    BalanceSearch(final Tables tables, final BalanceTargets targets, final Imbalance imbalance) {
+        config = tables.config;
+        steering = tables.steering;
+        pools = tables.pools;
+        plan = tables.plan;
+        rules = new BalanceRules(tables);
+        this.targets = targets;
+        this.imbalance = imbalance;
+    }
+
+    /**
+     * Takes in the answers since the last plan.
+     *
+     * @param doAllMove whether every extent manager with data takes moves.
+     * @return whether the targets have to be found again.
+     */
+    boolean review(final boolean doAllMove, final long activeMs) {
+        final boolean hasProgress = take(Feedback.HAS_PROGRESS);
+        final boolean hasRefusal = take(Feedback.HAS_REFUSAL);
+        final TargetCorrections corrections = targets.corrections();
+        final boolean mayGoOn =
+                doAllMove && imbalance.maySearch() && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
+        if (corrections.layout() != get(Feedback.LAYOUT)
+                || (corrections.isSearching() && !mayGoOn)
+                || (corrections.isSettled()
+                        && (imbalance.areLevelsUneven() || activeMs - get(Feedback.SETTLED_AT) >= SETTLED_MS))) {
+            set(Feedback.LAYOUT, corrections.layout());
+            enter(false, 0);
+            return corrections.isSearching() || corrections.isSettled();
+        }
+        set(
+                Feedback.FRUITLESS_PLANS,
+                hasProgress || !mayGoOn ? 0 : get(Feedback.FRUITLESS_PLANS) + (hasRefusal ? 1 : 0));
+        final boolean isStuck = get(Feedback.FRUITLESS_PLANS) >= FRUITLESS_PLANS
+                && (imbalance.isAllMeasured()
+                        || rules.idleMs(targets.pool(), targets.tier()) >= rules.confirmationMs());
+        if (corrections.isSearching()) {
+            if (isStuck) {
+                settle(activeMs);
+            }
+            return isStuck;
+        }
+        final boolean begins = mayGoOn
+                && (imbalance.needsSearch()
+                        ? isStuck || imbalance.areLevelsEven()
+                        : isStuck && imbalance.areLevelsUneven());
+        if (begins) {
+            enter(true, 0);
+            pools.run(targets.pool(), targets.tier(), Run.MOVED_AT, steering.get(SteeringTable.Field.OPEN_MS));
+        }
+        return begins;
+    }
+
+    /** Ends the search that runs. */
+    void settle(final long activeMs) {
+        for (int position = targets.start(); position < targets.end(); position++) {
+            plan.set(
+                    targets.chunk(position),
+                    targets.tier(),
+                    Correction.OFFSET,
+                    targets.load(position) - targets.target(position));
+        }
+        enter(false, Math.max(1, activeMs));
+    }
+
+    private void enter(final boolean isSearching, final long settledAtMs) {
+        final Setting margin = targets.hasThinData() ? Setting.BALANCE_START_PPM : Setting.BALANCE_END_PPM;
+        set(Feedback.IS_SEARCHING, isSearching ? 1 : 0);
+        set(Feedback.MARGIN_PPM, isSearching ? config.value(margin) : 0);
+        set(Feedback.SETTLED_AT, settledAtMs);
+        set(Feedback.FRUITLESS_PLANS, 0);
+        forgetDirections();
+    }
+
+    void forgetDirections() {
+        for (int position = targets.start(); position < targets.end(); position++) {
+            plan.set(targets.chunk(position), targets.tier(), Correction.DIRECTION, 0);
+        }
+    }
+
+    /** A plan with moves is written. */
+    void planned() {
+        boolean isAnyAsked = false;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            final int chunk = targets.chunk(position);
+            if (targets.isLevelled(position) && plan.get(chunk, targets.tier(), Correction.DIRECTION) == 0) {
+                plan.set(
+                        chunk,
+                        targets.tier(),
+                        Correction.DIRECTION,
+                        targets.load(position) > targets.target(position) ? 1 : -1);
+            }
+            isAnyAsked |= plan.get(chunk, targets.tier(), PlanTable.OfTier.OUT) > 0;
+        }
+        if (targets.corrections().isSearching() && !isAnyAsked) {
+            set(Feedback.HAS_REFUSAL, 1);
+        }
+    }
+
+    /** What a sound chunk should give in one plan of the search, bytes as stored. */
+    long toGive(final int position) {
+        final long levelPpm = Math.min(ChunkLoads.WHOLE_PPM, imbalance.lowestLevelPpm() + get(Feedback.MARGIN_PPM));
+        final long lead = targets.load(position) - ConfigTable.share(targets.capacity(position), levelPpm);
+        final long extent = config.value(Setting.EXTENT_BYTES);
+        return lead < extent ? 0 : Math.max(extent, lead / PLANS_TO_LEVEL);
+    }
+
+    private boolean take(final Feedback flag) {
+        final boolean wasSet = get(flag) != 0;
+        set(flag, 0);
+        return wasSet;
+    }
+
+    private long get(final Feedback field) {
+        return pools.feedback(targets.pool(), targets.tier(), field);
+    }
+
+    private void set(final Feedback field, final long value) {
+        pools.feedback(targets.pool(), targets.tier(), field, value);
+    }
+}

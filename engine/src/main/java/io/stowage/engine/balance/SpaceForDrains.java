@@ -1,0 +1,76 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.codecs.Feasibility;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Feedback;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import java.util.function.IntPredicate;
+
+/**
+ * Unblocks a drain whose last segments have siblings on all chunks with free space, from level 4 on: the full chunks pass other segments on to these. Such a move goes
+ * to a chunk that has more free space, so they end. They keep the spread until a plan passes without one.
+ */
+final class SpaceForDrains {
+    /** With one more than the drain needs, a chunk can take what another passes on. */
+    private static final int LEAST_SEGMENTS = 2;
+
+    private final PoolTable pools;
+    private final SpaceLimits limits;
+    private final CandidateIndex index;
+    private final BalanceTargets targets;
+    private final DrainBounds bounds;
+    private final IntPredicate isRemoving;
+    private long unplacedBytes;
+    private long shareBytes;
+
+    SpaceForDrains(final Tables tables, final CandidateIndex index, final BalanceTargets targets) {
+        pools = tables.pools;
+        limits = tables.limits;
+        this.index = index;
+        this.targets = targets;
+        bounds = new DrainBounds(tables, index, targets);
+        isRemoving = tables.chunks::isRemoving;
+    }
+
+    /** By the targets that were found last; returns whether any chunk should free space. */
+    boolean plan() {
+        final int pool = targets.pool();
+        final int tier = targets.tier();
+        unplacedBytes = pools.feedback(pool, tier, Feedback.UNPLACED_BYTES);
+        int full = 0;
+        long leftBytes = 0;
+        for (int position = targets.start(); unplacedBytes > 0 && position < targets.end(); position++) {
+            full += isFull(position) ? 1 : 0;
+            leftBytes += isRemoving.test(targets.chunk(position)) ? targets.load(position) : 0;
+        }
+        final boolean frees = full > 0 && bounds.judge(isRemoving) != Feasibility.NO;
+        shareBytes = frees ? Math.max(LEAST_SEGMENTS * unplacedBytes, leftBytes / full) : 0;
+        final boolean wasInVain =
+                pools.is(pool, tier, Feedback.IS_FREEING) && !pools.is(pool, tier, Feedback.HAS_FREED);
+        pools.set(
+                pool,
+                tier,
+                Feedback.MAY_LOWER_SPREAD,
+                frees && (wasInVain || pools.is(pool, tier, Feedback.MAY_LOWER_SPREAD)));
+        pools.set(pool, tier, Feedback.IS_FREEING, frees);
+        pools.set(pool, tier, Feedback.HAS_FREED, false);
+        pools.feedback(pool, tier, Feedback.UNPLACED_BYTES, 0);
+        return frees;
+    }
+
+    /** What should leave a chunk, bytes as stored. */
+    long toGive(final int position) {
+        return shareBytes > 0 && isFull(position) ? shareBytes : 0;
+    }
+
+    private boolean isFull(final int position) {
+        final int chunk = targets.chunk(position);
+        return index.isEligible(chunk)
+                && targets.role(position) != BalanceRole.LEAVES
+                && targets.load(position) > 0
+                && limits.limit(chunk, targets.tier(), true) - targets.load(position) < unplacedBytes;
+    }
+}

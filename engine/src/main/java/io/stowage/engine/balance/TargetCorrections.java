@@ -1,0 +1,102 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.Correction;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Feedback;
+import io.stowage.engine.state.PoolTable.Run;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
+
+/**
+ * Applies to the targets what {@link BalanceSearch} has stored, as long as the pool has the same chunks in the same roles. It changes no table.
+ *
+ * <ul>
+ *   <li>After a search, each target is shifted to what its chunk held then.
+ *   <li>During a run over thin data, a chunk either gives or gains, unless it is as far off as starts a run. So a fill that varies is not chased.
+ * </ul>
+ */
+final class TargetCorrections {
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final PoolTable pools;
+    private final PlanTable plan;
+    private final ChunkLoads loads;
+    private long layout;
+    private boolean isSearching;
+    private boolean isSettled;
+    private boolean keepsDirections;
+
+    TargetCorrections(final Tables tables) {
+        cluster = tables.cluster;
+        config = tables.config;
+        pools = tables.pools;
+        plan = tables.plan;
+        loads = tables.loads;
+    }
+
+    /** The arrays are those of the targets, by position. */
+    void apply(final BalanceTargets found, final long[] targets, final BalanceRole[] roles) {
+        final int pool = found.pool();
+        final int tier = found.tier();
+        layout = layoutOf(found);
+        final boolean holds = layout == pools.feedback(pool, tier, Feedback.LAYOUT);
+        isSearching = holds && pools.is(pool, tier, Feedback.IS_SEARCHING);
+        isSettled = holds && pools.is(pool, tier, Feedback.SETTLED_AT);
+        keepsDirections = holds && !isSearching && found.hasThinData() && pools.run(pool, tier, Run.IS_RUNNING) != 0;
+        for (int position = found.start(); (isSettled || keepsDirections) && position < found.end(); position++) {
+            if (found.isLevelled(position)) {
+                final long offset = isSettled ? plan.get(found.chunk(position), tier, Correction.OFFSET) : 0;
+                targets[position] = Math.max(0, targets[position] + offset);
+                if (Math.abs(offset) > Imbalance.GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)) {
+                    roles[position] = BalanceRole.BOUND;
+                }
+                if (keepsDirections && isSlightlyPast(found, position)) {
+                    targets[position] = found.load(position);
+                }
+            }
+        }
+    }
+
+    private boolean isSlightlyPast(final BalanceTargets found, final int position) {
+        final long past = (found.target(position) - found.load(position))
+                * plan.get(found.chunk(position), found.tier(), Correction.DIRECTION);
+        // Thin segments count twice until they are measured, so the run must not end on that.
+        return past > 0
+                && loads.unmeasured(found.chunk(position), found.tier()) == 0
+                && past < ConfigTable.share(found.capacity(position), config.value(Setting.BALANCE_START_PPM));
+    }
+
+    private long layoutOf(final BalanceTargets found) {
+        long hash = mix(cluster.topologyChangedAtMs(), found.widths());
+        for (int position = found.start(); position < found.end(); position++) {
+            final BalanceRole role = found.isLevelled(position) ? BalanceRole.SHARES : found.role(position);
+            hash = mix(mix(hash, found.capacity(position)), role.value());
+        }
+        return hash;
+    }
+
+    private static long mix(final long hash, final long value) {
+        return ClusterTable.drawn(hash + value, 0);
+    }
+
+    long layout() {
+        return layout;
+    }
+
+    boolean isSearching() {
+        return isSearching;
+    }
+
+    boolean isSettled() {
+        return isSettled;
+    }
+
+    boolean keepsDirections() {
+        return keepsDirections;
+    }
+}

@@ -1,0 +1,63 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.PauseRebalanceEncoder;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Six unequal nodes with extents of four segments. Without the largest, the second needs a segment of every extent, and the others end 96 % full. */
+class KeeperTightDrainTest {
+    private final Store store = new Store(0, new Random(1));
+
+    @BeforeEach
+    void fill() {
+        store.configure(ConfigKey.BALANCE_PERIOD_MS, 5_000);
+        store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 5_000);
+        final int[] sizes = {1_200, 800, 400, 400, 200, 200};
+        for (int i = 0; i < sizes.length; i++) {
+            store.addDisk(i + 1, sizes[i] * Store.MIB);
+        }
+        store.fill(385, ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
+        store.pass(70_000);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private DrainRow drain() {
+        final DrainRow preview = store.queries().moves().drain(List.of(1)).getFirst();
+        assertThat(preview.feasible()).isTrue();
+        store.server.require(store.server.removeChunk(store.operator, 1));
+        store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
+        return preview;
+    }
+
+    @Test
+    void shouldEndAsPreviewed() {
+        final DrainRow preview = drain();
+        store.pass(60_000);
+
+        assertThat(preview.fullestAfterPpm()).isCloseTo(962_500, within(100));
+        assertThat(store.table.extentsOn(2).size()).isGreaterThanOrEqualTo(380);
+    }
+
+    @Test
+    void shouldEndWhileBalanceIsPaused() {
+        store.server.require(store.server.submit(store.server
+                .begin(new PauseRebalanceEncoder(), store.operator)
+                .on(BooleanType.TRUE)
+                .encodedLength()));
+
+        drain();
+    }
+}

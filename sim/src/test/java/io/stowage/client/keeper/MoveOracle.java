@@ -1,0 +1,98 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.keeper.MemoryDisks.Disk;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/** What could be moved, by brute force over the table. It shares no code with the engine. All segments have 1 MiB. */
+final class MoveOracle {
+    private static final int LIMIT_PERCENT = 99;
+    private static final int HIGH_WATER_PERCENT = 90;
+
+    /** A disk and its location; the domain is a rack or a zone. */
+    record Site(Disk disk, int node, int domain) {
+        long segments(final int percent) {
+            return disk.bytes * percent / 100 / Store.MIB;
+        }
+    }
+
+    private final Store store;
+    private final List<Site> sites;
+    private final Map<Integer, Long> held;
+
+    MoveOracle(final Store store, final List<Site> sites) {
+        this.store = store;
+        this.sites = sites;
+        held = store.table.extents().stream()
+                .flatMap(extent -> extent.segments().stream())
+                .collect(Collectors.groupingBy(Segment::chunk, Collectors.counting()));
+    }
+
+    /**
+     * Whether all segments that are still readable fit on the disks that stay, in any arrangement. That is a flow from extents over nodes, one segment each, to disks;
+     * every cut is tried.
+     */
+    boolean fitsWithout(final Set<Integer> leaving) {
+        final Map<Integer, Long> extentsBySegments = store.table.extents().stream()
+                .collect(Collectors.groupingBy(extent -> live(extent).size(), Collectors.counting()));
+        final int nodes = sites.stream().mapToInt(Site::node).max().orElse(0);
+        for (int cut = 0; cut < 1 << nodes; cut++) {
+            long room = 0;
+            for (final Site site : sites) {
+                final boolean isOutside = (cut & 1 << (site.node - 1)) == 0;
+                room += isOutside && site.disk.isUp && !leaving.contains(site.disk.chunk)
+                        ? site.segments(LIMIT_PERCENT)
+                        : 0;
+            }
+            for (final Map.Entry<Integer, Long> each : extentsBySegments.entrySet()) {
+                room -= Math.max(0, each.getKey() - Integer.bitCount(cut)) * each.getValue();
+            }
+            if (room < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Segments of a disk that one of the others could take, without less spread and below high water. */
+    long movable(final Site from, final List<Site> others, final Set<Long> pinnedExtents) {
+        final List<Site> takers = others.stream()
+                .filter(to -> to.disk.isUp && !to.disk.reportsFailure && held(to) < to.segments(HIGH_WATER_PERCENT))
+                .toList();
+        return store.table.extentsOn(from.disk.chunk).stream()
+                .filter(extent -> !pinnedExtents.contains(extent.id()))
+                .map(extent ->
+                        live(extent).stream().filter(site -> !site.equals(from)).toList())
+                .filter(siblings -> takers.stream()
+                        .anyMatch(to -> met(siblings, to, Site::node) == 0
+                                && met(siblings, to, Site::domain) <= met(siblings, from, Site::domain)))
+                .count();
+    }
+
+    long held(final Site site) {
+        return held.getOrDefault(site.disk.chunk, 0L);
+    }
+
+    /** In percent, with so many segments more. */
+    double fill(final Site site, final int more) {
+        final long segmentBytes = store.thinBytesPerSegment > 0 ? store.thinBytesPerSegment : Store.MIB;
+        return 100.0 * (held(site) + more) * segmentBytes / site.disk.bytes;
+    }
+
+    private static long met(final List<Site> siblings, final Site site, final ToIntFunction<Site> level) {
+        return siblings.stream()
+                .filter(sibling -> level.applyAsInt(sibling) == level.applyAsInt(site))
+                .count();
+    }
+
+    private List<Site> live(final Extent extent) {
+        return extent.segments().stream()
+                .map(segment -> Objects.requireNonNull(sites.get(segment.chunk() - 1)))
+                .filter(site -> site.disk.isUp)
+                .toList();
+    }
+}

@@ -1,0 +1,209 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.keeper.MoveOracle.Site;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Feasibility;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Drains and balance end on {@link RandomCluster}s, with the real engine and keeper, and agree with the {@link MoveOracle}. The properties {@code tests.seed} and
+ * {@code tests.clusters} choose the first seed and how many follow.
+ */
+@Tag("sized")
+class MovesEndPropertyTest {
+    private static final int FIRST_SEED = Integer.getInteger("tests.seed", 1);
+    private static final int CLUSTERS =
+            Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 1_000 : 6);
+
+    /** Balance leaves a chunk alone within so many points of its target, or within two segments. */
+    private static final int START_POINTS = 5;
+
+    private static final int GRAIN = 2;
+
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    @Test
+    void shouldEndEveryDrainThatIsCalledFeasibleAndRefuseNoneThatFits() {
+        forEachCluster(false, this::drain);
+
+        assertThat(counts.getOrDefault("NOT_KNOWN", 0)).isLessThanOrEqualTo(3 + CLUSTERS / 8);
+    }
+
+    @Test
+    void shouldEndBalanceAndEmptyFailingDisks() {
+        forEachCluster(false, this::grow);
+
+        assertThat(counts).doesNotContainKey("started again");
+    }
+
+    @Test
+    void shouldNotChaseThinFillThatVaries() {
+        forEachCluster(true, this::grow);
+
+        // A run may end on a lucky measurement, with a chunk just inside the threshold.
+        assertThat(counts.getOrDefault("started again", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 25);
+    }
+
+    private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
+        final List<String> failures = new ArrayList<>();
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + CLUSTERS; seed++) {
+            final Random random = new Random(new SplittableRandom(seed).nextLong());
+            try (RandomCluster cluster = new RandomCluster(random, isThin)) {
+                try {
+                    cluster.settle();
+                    check.accept(cluster, random);
+                } catch (final AssertionError failure) {
+                    failures.add("seed " + seed + ": "
+                            + String.valueOf(failure.getMessage()).replaceAll("\\s+", " ") + "; " + cluster);
+                }
+            }
+        }
+        System.out.println(CLUSTERS + " clusters from seed " + FIRST_SEED + ": " + counts);
+        assertThat(failures.size()).as(() -> String.join("\n", failures)).isZero();
+        assertThat(counts.getOrDefault("copies back", 0))
+                .isLessThanOrEqualTo(2 + counts.getOrDefault("copies", 0) / 1_000);
+    }
+
+    private void drain(final RandomCluster cluster, final Random random) {
+        final boolean hasDead = damage(cluster, random);
+        if (random.nextBoolean()) {
+            cluster.settle();
+        }
+        final Site chosen = cluster.anyLiveSite();
+        final List<Site> set = random.nextBoolean() ? List.of(chosen) : cluster.sitesOf(chosen.node());
+        final List<Integer> ids = set.stream().map(site -> site.disk().chunk).toList();
+        final Store store = cluster.store;
+        final DrainRow preview = store.queries().moves().drain(ids).getFirst();
+        final Feasibility answer =
+                store.queries().moves().drainShortfall(ids).getFirst().feasibility();
+        final boolean fits = cluster.oracle().fitsWithout(Set.copyOf(ids));
+        count(answer.name());
+        if (answer == Feasibility.NO) {
+            assertThat(fits).as("%s fit, though called infeasible", ids).isFalse();
+            return;
+        }
+
+        final int first = store.disks.copies.size();
+        ids.forEach(id -> store.server.require(store.server.removeChunk(store.operator, id)));
+        cluster.settle();
+
+        final MoveOracle after = cluster.oracle();
+        final long left = set.stream().mapToLong(after::held).sum();
+        if (answer == Feasibility.NOT_KNOWN) {
+            count("not known, " + (hasDead ? "dead node, " : "")
+                    + (left == 0 ? "ended" : fits ? "fits and hung" : "does not fit"));
+            return;
+        }
+        assertThat(left).as("segments left on %s", ids).isZero();
+        for (final Site site : cluster.sites) {
+            if (site.disk().isUp && !site.disk().reportsFailure) {
+                assertThat(after.fill(site, -GRAIN))
+                        .as("fill of chunk %d after a drain of %s, against the preview", site.disk().chunk, ids)
+                        .isLessThanOrEqualTo(preview.fullestAfterPpm() / 1e4 + START_POINTS);
+            }
+        }
+        assertFewReturned(cluster, first);
+    }
+
+    private void grow(final RandomCluster cluster, final Random random) {
+        damage(cluster, random);
+        cluster.settle();
+        final int first = cluster.store.disks.copies.size();
+        if (random.nextBoolean()) {
+            cluster.addNode();
+        } else {
+            final Site beside = cluster.anyLiveSite();
+            cluster.addDisk(beside.node(), beside.domain());
+        }
+        cluster.settle();
+
+        final BalanceState state = cluster.balance().state();
+        final MoveOracle oracle = cluster.oracle();
+        count(state.name());
+        boolean hasObstacle = false;
+        for (final Site site : cluster.sites) {
+            if (site.disk().isUp && site.disk().reportsFailure) {
+                assertThat(oracle.movable(site, cluster.sites, Set.of()))
+                        .as("segments that could leave the failing disk")
+                        .isZero();
+                hasObstacle |= oracle.held(site) > 0;
+            } else if (site.disk().isUp) {
+                assertNoneMuchEmptier(cluster, oracle, site);
+            }
+        }
+        assertThat(state == BalanceState.EVEN || (state == BalanceState.BLOCKED && hasObstacle))
+                .as("ends %s", state)
+                .isTrue();
+        final long asked = cluster.store.askedForBalance;
+        cluster.copiesIn(20);
+        if (!hasObstacle && cluster.store.askedForBalance > asked) {
+            count("started again");
+        }
+        assertFewReturned(cluster, first);
+    }
+
+    /** The keeper tries a sample of a chunk's segments, and may miss a few. It does not move a segment twice in a run. */
+    private static void assertNoneMuchEmptier(final RandomCluster cluster, final MoveOracle oracle, final Site site) {
+        final List<Site> emptier = cluster.sites.stream()
+                .filter(other -> oracle.fill(other, GRAIN) + 2 * START_POINTS < oracle.fill(site, -GRAIN))
+                .toList();
+        final Set<Long> arrived = cluster.store.disks.copies.stream()
+                .filter(copy -> copy.destination().id() == site.disk().chunk)
+                .map(copy -> copy.extent().id())
+                .collect(Collectors.toSet());
+        assertThat(oracle.movable(site, emptier, arrived))
+                .as("segments of chunk %d that a much emptier one could take", site.disk().chunk)
+                .isLessThanOrEqualTo(site.segments(START_POINTS));
+    }
+
+    /** Returns whether a node has died. */
+    private static boolean damage(final RandomCluster cluster, final Random random) {
+        if (random.nextInt(4) == 0) {
+            cluster.anyLiveSite().disk().reportsFailure = true;
+            cluster.copiesIn(10);
+        }
+        final boolean dies = random.nextInt(4) == 0;
+        if (dies) {
+            cluster.killNode();
+        }
+        return dies;
+    }
+
+    /** Not none: spread repair and a search may each undo a move that went by sums. */
+    private void assertFewReturned(final RandomCluster cluster, final int firstCopy) {
+        final List<Copy> copies = cluster.store.disks.copies;
+        final Set<List<Long>> left = new HashSet<>();
+        int returned = 0;
+        for (final Copy copy : copies.subList(firstCopy, copies.size())) {
+            final long id = copy.extent().id();
+            final long index = copy.index();
+            returned +=
+                    left.contains(List.of(id, index, (long) copy.destination().id())) ? 1 : 0;
+            left.add(List.of(
+                    id, index, (long) copy.extent().segments().get(copy.index()).chunk()));
+        }
+        counts.merge("copies", copies.size() - firstCopy, Integer::sum);
+        counts.merge("copies back", returned, Integer::sum);
+        assertThat(returned)
+                .as("of %d segments, moved back", copies.size() - firstCopy)
+                .isLessThanOrEqualTo(2 + (copies.size() - firstCopy) / 20);
+    }
+
+    private void count(final String what) {
+        counts.merge(what, 1, Integer::sum);
+    }
+}

@@ -1,0 +1,181 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.keeper.MoveOracle.Site;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Health;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A {@link Store} of 3 to 12 unequal nodes in one to three racks or zones, up to 95 % full of one to three kinds of extents. */
+final class RandomCluster implements AutoCloseable {
+    static final long PERIOD_MS = 5_000;
+
+    /** Longer than the time between two space reports. */
+    private static final int QUIET_PERIODS = 16;
+
+    /** Longer than balance waits before it counts as blocked. */
+    private static final int STALLED_PERIODS = 72;
+
+    private static final int MOST_PERIODS = 1_500;
+
+    final Store store;
+    final List<Site> sites = new ArrayList<>();
+    final List<ExtentKind> kinds;
+
+    private final Random random;
+    private final int domains;
+    private final boolean areZones;
+    private final boolean isThin;
+    private int nodes;
+
+    /** The fill of each disk of a thin cluster is off by up to two points, anew in each period. */
+    RandomCluster(final Random random, final boolean isThin) {
+        this.random = random;
+        this.isThin = isThin;
+        store = new Store(0, random);
+        store.configure(ConfigKey.BALANCE_PERIOD_MS, PERIOD_MS);
+        store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
+        store.configure(ConfigKey.RECOVER_DELAY_MS, 2 * PERIOD_MS);
+        store.thinBytesPerSegment = isThin ? Store.MIB * 3 / 4 : 0;
+        domains = 1 + random.nextInt(3);
+        areZones = random.nextBoolean();
+        for (int i = 3 + random.nextInt(10); i > 0; i--) {
+            addNode();
+        }
+        final int spaceClass = isThin ? Store.THIN : Store.THICK;
+        final List<ExtentKind> possible = Stream.of(
+                        ExtentKind.replicas(spaceClass, Store.MIB, 2),
+                        ExtentKind.replicas(spaceClass, Store.MIB, 3),
+                        ExtentKind.erasureCode(spaceClass, Store.MIB, 2, 1),
+                        ExtentKind.erasureCode(spaceClass, Store.MIB, 2, 2),
+                        ExtentKind.erasureCode(spaceClass, Store.MIB, 4, 2))
+                .filter(kind -> kind.segments() <= nodes)
+                .toList();
+        kinds = random.ints(1 + random.nextInt(3), 0, possible.size())
+                .mapToObj(possible::get)
+                .toList();
+        fill(20 + random.nextInt(76));
+    }
+
+    void addNode() {
+        final int domain = random.nextInt(domains);
+        nodes++;
+        for (int i = random.nextInt(3) == 0 ? 2 : 1; i > 0; i--) {
+            addDisk(nodes, domain);
+        }
+    }
+
+    void addDisk(final int node, final int domain) {
+        store.zone = areZones ? "z" + domain : "z";
+        store.rack = "r" + domain;
+        sites.add(new Site(store.addDisk(node, (60 + random.nextInt(140)) * Store.MIB), node, domain));
+    }
+
+    /** Ends early at the first refusal. */
+    private void fill(final int percent) {
+        long left = sites.stream().mapToLong(site -> site.segments(percent)).sum();
+        while (left > 0) {
+            final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+            while (left > 0 && asked.size() < 32) {
+                // The first kind is the usual one.
+                final ExtentKind kind = kinds.get(random.nextBoolean() ? 0 : random.nextInt(kinds.size()));
+                asked.add(store.allocate(kind));
+                left -= kind.segments();
+            }
+            store.await("all are answered", () -> asked.stream().allMatch(CompletableFuture::isDone));
+            for (final CompletableFuture<Extent> each : asked) {
+                if (each.isCompletedExceptionally()) {
+                    left = 0;
+                } else {
+                    assertThat(store.write(each.join().id())).isTrue();
+                }
+            }
+            if (isThin) {
+                // The server limits thin data by what the disks have measured.
+                store.pass(PERIOD_MS);
+            }
+        }
+    }
+
+    Site anyLiveSite() {
+        final List<Site> live = sites.stream().filter(site -> site.disk().isUp).toList();
+        return live.get(random.nextInt(live.size()));
+    }
+
+    List<Site> sitesOf(final int node) {
+        return sites.stream().filter(site -> site.node() == node).toList();
+    }
+
+    void killNode() {
+        final List<Site> dead = sitesOf(anyLiveSite().node());
+        dead.forEach(site -> site.disk().isUp = false);
+        store.await(
+                "the node is lost",
+                () -> store.heard.stream()
+                                .filter(chunk -> chunk.health() == Health.LOST)
+                                .count()
+                        >= dead.size());
+    }
+
+    /** Runs until nothing is copied any more, and balance has either ended or given up. */
+    void settle() {
+        for (int period = 0, quiet = 0; quiet < STALLED_PERIODS; period++) {
+            assertThat(period).as("periods until the moves end").isLessThan(MOST_PERIODS);
+            quiet = copiesIn(1) == 0 ? quiet + 1 : 0;
+            if (quiet >= QUIET_PERIODS && balance().state() == BalanceState.EVEN) {
+                return;
+            }
+        }
+    }
+
+    int copiesIn(final int periods) {
+        final int before = store.disks.copies.size();
+        for (int i = 0; i < periods; i++) {
+            if (isThin) {
+                sites.forEach(site ->
+                        site.disk().thinDriftBytes = (long) (random.nextDouble(-0.02, 0.02) * site.disk().bytes));
+            }
+            store.pass(PERIOD_MS);
+        }
+        return store.disks.copies.size() - before;
+    }
+
+    BalanceRow balance() {
+        return store.queries().moves().balance().pools().getFirst();
+    }
+
+    MoveOracle oracle() {
+        return new MoveOracle(store, sites);
+    }
+
+    @Override
+    public String toString() {
+        final MoveOracle oracle = oracle();
+        return "widths " + kinds.stream().map(ExtentKind::segments).toList() + "; chunk:domain/node held/size"
+                + IntStream.range(0, sites.size())
+                        .mapToObj(sites::get)
+                        .map(site -> " %d:%d/%d %d/%d%s"
+                                .formatted(
+                                        site.disk().chunk,
+                                        site.domain(),
+                                        site.node(),
+                                        oracle.held(site),
+                                        site.segments(100),
+                                        !site.disk().isUp ? " dead" : site.disk().reportsFailure ? " failing" : ""))
+                        .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}
