@@ -14,7 +14,9 @@ import io.stowage.tools.cluster.RollLog.Event;
 import io.stowage.tools.cluster.StopCheck.Answer;
 import io.stowage.tools.output.Text;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -113,9 +115,10 @@ final class Roll {
                 .toList();
         runCommand(group);
         final long endedMs = serverTimeMs();
+        final Map<Integer, Long> firstHeardMs = new HashMap<>();
         await(group, () -> {
             renewHold();
-            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, options.evidence())
+            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, firstHeardMs, options.evidence())
                     .or(() -> missingMembers(membersUp));
         });
         log.print(Event.BACK, group, Text.count(before.size(), "chunk") + " back in service");

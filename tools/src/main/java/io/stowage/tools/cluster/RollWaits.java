@@ -34,13 +34,23 @@ final class RollWaits {
      *
      * @param before  the chunks before the command.
      * @param endedMs server time after the command.
+     * @param firstHeardMs by chunk, the first keepalive that is dated later; filled from call to call. The server dates a keepalive by its next tick, so only a
+     *                     further one is known to have been sent after the command.
      */
     static Optional<String> chunks(
-            final Fleet fleet, final List<ChunkRow> before, final long endedMs, final Evidence evidence) {
+            final Fleet fleet,
+            final List<ChunkRow> before,
+            final long endedMs,
+            final Map<Integer, Long> firstHeardMs,
+            final Evidence evidence) {
         final List<String> missing = new ArrayList<>();
         for (final ChunkRow was : before) {
             final ChunkRow chunk = fleet.find(was.chunk());
-            final String lack = chunk == null ? "" : lack(was, chunk, endedMs, evidence);
+            if (chunk != null && chunk.lastKeepAliveMs() > endedMs) {
+                firstHeardMs.putIfAbsent(was.chunk(), chunk.lastKeepAliveMs());
+            }
+            final String lack =
+                    chunk == null ? "" : lack(was, chunk, firstHeardMs.getOrDefault(was.chunk(), endedMs), evidence);
             if (!lack.isEmpty()) {
                 missing.add(fleet.name(was) + " (" + lack + ')');
             }
@@ -48,12 +58,12 @@ final class RollWaits {
         return missing.isEmpty() ? Optional.empty() : Optional.of("chunks " + Lines.some(missing));
     }
 
-    private static String lack(final ChunkRow was, final ChunkRow chunk, final long endedMs, final Evidence evidence) {
+    private static String lack(final ChunkRow was, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
         if (Drain.isDead(chunk)) {
             return "down";
         } else if (evidence == Evidence.RESTART && chunk.incarnation() == was.incarnation()) {
             return "not restarted";
-        } else if (chunk.lastKeepAliveMs() <= endedMs) {
+        } else if (chunk.lastKeepAliveMs() <= afterMs) {
             return "no keepalive yet";
         }
         return chunk.health() == Health.HEALTHY || chunk.health() == was.health() ? "" : "not healthy";
