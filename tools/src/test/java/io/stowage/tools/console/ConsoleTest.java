@@ -109,7 +109,7 @@ class ConsoleTest {
                 .contains(
                         "<h1 id=\"verdict\">3 things need you</h1>",
                         "4 chunks lost: 1,200 segments not rebuilt yet",
-                        "has a copy less")
+                        "has fewer copies")
                 .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
                 .contains("rack &lt;img src=x onerror=alert(1)&gt;&amp;amp;\": all 4 chunks")
                 .doesNotContain("<img", "<b>");

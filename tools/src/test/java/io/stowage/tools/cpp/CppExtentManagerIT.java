@@ -80,8 +80,24 @@ class CppExtentManagerIT {
     @Test
     @Tag("sized")
     void shouldSendAndTellTheSameAsTheJavaSdkInTheSameHistories() throws IOException {
+        final Set<String> wanted = Set.of(
+                "reserved",
+                "refused",
+                "unknown",
+                "givenBack",
+                "reported",
+                "reportRefused",
+                "copy",
+                "unrecoverable",
+                "stopCopy",
+                "movable",
+                "moveRefused",
+                "slots",
+                "stopCommands");
         final Set<String> seen = new TreeSet<>();
-        for (long seed = 1; seed <= (Boolean.getBoolean("tests.long") ? 200 : 6); seed++) {
+        final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
+        // Which history has a rare event changes with the engine's rules.
+        for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
             // given
             final int level = seed % 6 == 0 ? 1 + (int) (seed / 6 + 1) % 2 : RulesLevel.NEWEST;
             try (History ofJava = new History(seed, level);
@@ -104,10 +120,7 @@ class CppExtentManagerIT {
                 found.stream().filter(line -> line.startsWith("on ")).forEach(line -> seen.add(line.split(" ", -1)[1]));
             }
         }
-        assertThat(seen)
-                .as("what has happened in the histories")
-                .contains("reserved", "refused", "unknown", "givenBack", "reported", "reportRefused", "copy")
-                .contains("unrecoverable", "stopCopy", "movable", "moveRefused", "slots", "stopCommands");
+        assertThat(seen).as("what has happened in the histories").containsAll(wanted);
     }
 
     @Test
