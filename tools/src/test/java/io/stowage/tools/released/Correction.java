@@ -27,6 +27,9 @@ enum Correction {
     /** The domain that is kept for. */
     DOMAIN_KEPT("0.2", Opening.AUTO, "headroom", "kept"),
 
+    /** A pool with no more nodes than an extent has segments seemed to have space to rebuild in. */
+    WORST_LOSS("0.3", Opening.AUTO, "headroom", "lossRebuiltBytes", "lossMissingBytes"),
+
     /** A failing disk in a small pool was not emptied, so all targets of that pool were others. */
     TARGETS("0.3", Opening.AUTO, "targets", "targetBytes", "role"),
 
