@@ -39,6 +39,18 @@ class DrainTest {
     }
 
     @Test
+    void shouldPlanWhatOverflowsIntoAnotherRack() {
+        fleet.chunks(30, "a", "a", "a", "a");
+        fleet.chunks(60, "b", "b");
+        fleet.widths = 1L << 2;
+        fleet.report();
+        fleet.remove(6);
+
+        assertThat(fleet.targets().get(4)).isEqualTo(90);
+        assertThat(fleet.targets().getFirst()).isCloseTo((240 - 90) / 4.0, within(0.5));
+    }
+
+    @Test
     void shouldMarkAllOfASetOrNone() {
         fleet.chunks(10, "a", "b", "c", "d", "e", "f");
         fleet.report();

@@ -81,6 +81,9 @@ public final class BalanceTargets {
     private double highestLevel;
     private double limitLevel;
 
+    /** What a domain above the nodes may hold beyond its bound, bytes. */
+    private double overflow;
+
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
         chunks = tables.chunks;
@@ -110,6 +113,7 @@ public final class BalanceTargets {
         tier = tierCode;
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
+        overflow = 0;
         weighThin();
         collect(leaves);
         final long capacity = sum(sharingCapacity, start, end);
@@ -145,6 +149,33 @@ public final class BalanceTargets {
         final double forStaying =
                 levelFor(TopologyOrder.ZONE, start, end, (double) sum(stayingLoad, start, end), mean, limitLevel);
         highestLevel = Math.max(usual, Math.max(forAll, forStaying));
+        findOverflow();
+    }
+
+    /** What drains and rebuilds cannot place with its spread goes to domains that have their share already. */
+    private void findOverflow() {
+        double amount = (double) sum(stayingLoad, start, end);
+        for (int position = start; position < end; position++) {
+            amount += roles[position] == BalanceRole.LEAVES || roles[position] == BalanceRole.LOST
+                    ? (double) loads[position]
+                    : 0;
+        }
+        amount -= (double) config.value(Setting.EXTENT_BYTES);
+        if (heldAt(TopologyOrder.ZONE, start, end, highestLevel) >= amount
+                || heldAt(TopologyOrder.NODE, start, end, highestLevel) < amount) {
+            return;
+        }
+        double low = 0;
+        double high = (double) total;
+        for (int i = 0; i < HALVINGS; i++) {
+            overflow = (low + high) / 2;
+            if (heldAt(TopologyOrder.ZONE, start, end, highestLevel) < amount) {
+                low = overflow;
+            } else {
+                high = overflow;
+            }
+        }
+        overflow = high;
     }
 
     private void weighThin() {
@@ -252,7 +283,8 @@ public final class BalanceTargets {
 
     private double bounded(final int at, final int from, final int to, final double amount) {
         final double now = (double) sum(stayingLoad, from, to);
-        return Math.clamp(amount, Math.min(least[at], now), Math.max(most[at], now));
+        return Math.clamp(
+                amount, Math.min(least[at], now), Math.max(most[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
     }
 
     /** The level of fill at which an interval holds an amount. Mostly no bound is in the way, and the guess is right. */

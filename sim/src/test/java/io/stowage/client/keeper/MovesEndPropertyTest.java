@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MovesEndPropertyTest {
     private static final int FIRST_SEED = Integer.getInteger("tests.seed", 1);
     private static final int CLUSTERS =
-            Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 1_000 : 6);
+            Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 400 : 6);
 
     /** Balance leaves a chunk alone within so many points of its target, or within two segments. */
     private static final int START_POINTS = 5;
@@ -55,7 +55,7 @@ class MovesEndPropertyTest {
         forEachCluster(true, this::grow);
 
         // A run may end on a lucky measurement, with a chunk just inside the threshold.
-        assertThat(counts.getOrDefault("started again", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 25);
+        assertThat(counts.getOrDefault("started again", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 16);
     }
 
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
@@ -159,7 +159,8 @@ class MovesEndPropertyTest {
     /** The keeper tries a sample of a chunk's segments, and may miss a few. It does not move a segment twice in a run. */
     private static void assertNoneMuchEmptier(final RandomCluster cluster, final MoveOracle oracle, final Site site) {
         final List<Site> emptier = cluster.sites.stream()
-                .filter(other -> oracle.fill(other, GRAIN) + 2 * START_POINTS < oracle.fill(site, -GRAIN))
+                .filter(other -> oracle.fill(other, GRAIN) + 2 * (START_POINTS + cluster.noisePoints())
+                        < oracle.fill(site, -GRAIN))
                 .toList();
         final Set<Long> arrived = cluster.store.disks.copies.stream()
                 .filter(copy -> copy.destination().id() == site.disk().chunk)

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** A {@link Store} of 3 to 12 unequal nodes in one to three racks or zones, up to 95 % full of one to three kinds of extents. */
 final class RandomCluster implements AutoCloseable {
-    static final long PERIOD_MS = 5_000;
+    private static final long PERIOD_MS = 5_000;
+    private static final int NOISE_POINTS = 2;
 
     /** Longer than the time between two space reports. */
     private static final int QUIET_PERIODS = 16;
@@ -131,18 +132,34 @@ final class RandomCluster implements AutoCloseable {
         for (int period = 0, quiet = 0; quiet < STALLED_PERIODS; period++) {
             assertThat(period).as("periods until the moves end").isLessThan(MOST_PERIODS);
             quiet = copiesIn(1) == 0 ? quiet + 1 : 0;
-            if (quiet >= QUIET_PERIODS && balance().state() == BalanceState.EVEN) {
+            if (quiet >= QUIET_PERIODS
+                    && balance().state() == BalanceState.EVEN
+                    && (isThin || !hasDataOnFailingDisk())) {
                 return;
             }
         }
+    }
+
+    /**
+     * A move that was granted and given back counts as under way for minutes, and hides its segment so long. Thin clusters are not watched that long: near high water
+     * their moves may go on, see {@code docs/limits.md}.
+     */
+    private boolean hasDataOnFailingDisk() {
+        return sites.stream()
+                .anyMatch(site -> site.disk().isUp && site.disk().reportsFailure && oracle().held(site) > 0);
+    }
+
+    /** By so much a measured fill may be off. */
+    int noisePoints() {
+        return isThin ? NOISE_POINTS : 0;
     }
 
     int copiesIn(final int periods) {
         final int before = store.disks.copies.size();
         for (int i = 0; i < periods; i++) {
             if (isThin) {
-                sites.forEach(site ->
-                        site.disk().thinDriftBytes = (long) (random.nextDouble(-0.02, 0.02) * site.disk().bytes));
+                sites.forEach(site -> site.disk().thinDriftBytes =
+                        (long) (random.nextDouble(-NOISE_POINTS, NOISE_POINTS) / 100 * site.disk().bytes));
             }
             store.pass(PERIOD_MS);
         }
