@@ -1613,6 +1613,7 @@
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
       <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
       <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Tells a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
+      <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="What feasible means at feature level 3: by the sums nothing is missing, rebuilds included, though the last segments may find no place"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

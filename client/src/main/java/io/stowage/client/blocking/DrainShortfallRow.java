@@ -12,8 +12,9 @@ import io.stowage.codecs.Tier;
  * @param pool         id.
  * @param tier         of the pool.
  * @param feasibility  {@link DrainRow#feasible} is false for both {@code NO} and {@code NOT_KNOWN}.
+ * @param fitsBySums   by the sums nothing is missing, rebuilds included, though the last segments may find no place; false from a server before 0.4.
  */
-public record DrainShortfallRow(long missingBytes, int pool, Tier tier, Feasibility feasibility) {
+public record DrainShortfallRow(long missingBytes, int pool, Tier tier, Feasibility feasibility, boolean fitsBySums) {
     static DrainShortfallRow of(final DrainReplyDecoder.RowsDecoder row) {
         final long bytes = row.spreadMissingBytes();
         return new DrainShortfallRow(
@@ -22,6 +23,7 @@ public record DrainShortfallRow(long missingBytes, int pool, Tier tier, Feasibil
                 row.tier(),
                 row.feasible() == BooleanType.TRUE
                         ? Feasibility.YES
-                        : row.feasibility() == Feasibility.NOT_KNOWN ? Feasibility.NOT_KNOWN : Feasibility.NO);
+                        : row.feasibility() == Feasibility.NOT_KNOWN ? Feasibility.NOT_KNOWN : Feasibility.NO,
+                row.fitsBySums() == BooleanType.TRUE);
     }
 }

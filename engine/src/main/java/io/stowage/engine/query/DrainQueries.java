@@ -242,7 +242,8 @@ final class DrainQueries {
         }
         final boolean losesDomains = loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK);
         final long spreadMissingBytes = (losesDomains || !isFeasible(leavingBytes)) ? 0 : spreadMissingBytes();
-        row.missingBytes(missingBytes)
+        row.fitsBySums(fitsBySums() ? BooleanType.TRUE : BooleanType.FALSE)
+                .missingBytes(missingBytes)
                 .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
                 .pool(pools.id(pool))
                 .places(places())
@@ -278,9 +279,12 @@ final class DrainQueries {
             missingBytes = Math.max(bounds.missingBytes(), feasibility == Feasibility.NO ? headroom.missingBytes() : 0);
         } else {
             missingBytes = headroom.missingBytes();
-            feasibility =
-                    missingBytes == 0 && places() >= Math.max(1, headroom.widest()) ? Feasibility.YES : Feasibility.NO;
+            feasibility = fitsBySums() ? Feasibility.YES : Feasibility.NO;
         }
+    }
+
+    private boolean fitsBySums() {
+        return headroom.missingBytes() == 0 && places() >= Math.max(1, headroom.widest());
     }
 
     /** What holds nothing can always go. */

@@ -3,10 +3,12 @@ package io.stowage.tools.plan;
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.DrainShortfallRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.client.blocking.WidthsRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Feasibility;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * What the engine would move in a tier of a pool, and whether that finds room.
  *
  * @param drain null: no chunk leaves.
+ * @param isTight the drain fits by the sums, but so narrowly that its end is not certain.
  * @param risk  null: no data is on lost chunks.
  * @param undersized null: no copies were missing before. Those that were count as lost.
  * @param dataShare the part of what chunks hold that a move copies; the rest is metadata.
@@ -27,6 +30,7 @@ record Moves(
         BalanceRow balance,
         List<TargetRow> targets,
         @Nullable DrainRow drain,
+        boolean isTight,
         @Nullable LossRisk risk,
         @Nullable Undersized undersized,
         double dataShare) {
@@ -34,6 +38,9 @@ record Moves(
     static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final Understood understood) {
         final BlockingQueries queries = sandbox.queries();
         final List<DrainRow> drains = queries.moves().drain(List.of());
+        final List<DrainShortfallRow> tight = queries.moves().drainShortfall(List.of()).stream()
+                .filter(row -> row.feasibility() == Feasibility.NOT_KNOWN && row.fitsBySums())
+                .toList();
         final Map<List<Object>, Long> widths = queries.extentWidths().stream()
                 .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
         final boolean nodesApart = MinSpread.isNode(queries.config());
@@ -50,6 +57,7 @@ record Moves(
                                     .filter(row -> row.pool() == pool.pool() && row.tier() == pool.tier())
                                     .findFirst()
                                     .orElse(null),
+                            tight.stream().anyMatch(row -> row.pool() == pool.pool() && row.tier() == pool.tier()),
                             LossRisk.of(
                                     targets,
                                     fleet,
@@ -69,15 +77,15 @@ record Moves(
     }
 
     boolean fits() {
-        return drain == null || drain.feasible();
+        return drain == null || drain.feasible() || isTight;
     }
 
     long missingBytes() {
-        return drain == null || drain.feasible() ? 0 : drain.missingBytes();
+        return drain == null || fits() ? 0 : drain.missingBytes();
     }
 
     int missingNodes() {
-        return drain == null || drain.feasible() ? 0 : Math.max(0, Math.max(1, drain.widest()) - drain.places());
+        return drain == null || fits() ? 0 : Math.max(0, Math.max(1, drain.widest()) - drain.places());
     }
 
     boolean isLessSpread() {

@@ -36,6 +36,8 @@ record PoolOutcome(
                 before.room().tier(),
                 "feasible",
                 moves.isFeasible(),
+                "tight",
+                moves.isTight(),
                 "missingBytes",
                 moves.missingBytes(),
                 "missingNodes",

@@ -121,6 +121,10 @@ record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     }
 
     private void warn(final OutcomeWords words, final List<String> sentences) {
+        forecast.pools().stream()
+                .filter(pool -> pool.moves().isTight())
+                .forEach(pool -> sentences.add(
+                        "Free space" + in(pool) + " is so tight that the last segments may find no place."));
         if (forecast.pools().stream().anyMatch(pool -> pool.moves().isLessSpread())) {
             sentences.add("Copies end up in fewer racks or zones than now.");
         }

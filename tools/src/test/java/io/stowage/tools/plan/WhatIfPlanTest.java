@@ -248,7 +248,7 @@ class WhatIfPlanTest {
                 .isGreaterThan(880_000);
         assertThat(unwrapped(run("--add 2 hosts --drain host-a --grow 1GiB/day").text()))
                 .startsWith("It fits: 40.6 MiB to move, in less than a minute")
-                .contains("none to grow into")
+                .contains("none to grow into", "the last segments may find no place")
                 .doesNotContain("less than a day");
     }
 
