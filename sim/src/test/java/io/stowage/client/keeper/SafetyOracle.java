@@ -134,14 +134,13 @@ final class SafetyOracle implements Store.Tap {
 
         readChunks();
         final List<Extent> extents = new ArrayList<>(store.isQuiet() ? store.table.extents() : reported);
+        // The server learns of a deletion from the space accounting too, which may be ahead of the report.
+        extents.removeIf(extent -> store.table.extent(extent.id()) == null);
         extents.addAll(ofOldClient);
         judgeClaim(store.spread(), extents);
         checks.removeIf(check -> !judgeStop(check, extents));
-        // A segment that was renewed, and is in the report in force, counts again.
-        if (store.isQuiet()) {
-            wiped.forEach(
-                    (chunk, ids) -> ids.removeIf(id -> store.disks.of(chunk).generation(id) > 0));
-        }
+        // A segment that was renewed is no longer missing for the restart, whatever becomes of it.
+        wiped.forEach((chunk, ids) -> ids.removeIf(id -> store.disks.of(chunk).generation(id) > 0));
     }
 
     private void readChunks() {
