@@ -35,7 +35,7 @@
 
   <profiles>
     <profile>
-      <!-- Deliberate faults in the accounting, one at a time: docs/mutation-testing.md. -->
+      <!-- Deliberate faults in the accounting, one at a time: docs/internals/testing.md. -->
       <id>mutation</id>
       <build>
         <plugins>

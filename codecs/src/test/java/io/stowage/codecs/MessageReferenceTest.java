@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
 /**
- * Keeps {@code docs/messages.md} equal to the schema. To write it anew after a change:
+ * Keeps {@code docs/reference/messages.md} equal to the schema. To write it anew after a change:
  * {@code ./mvnw -pl codecs test -Dtest=MessageReferenceTest -Dstowage.docs.update=true}.
  */
 class MessageReferenceTest {
-    private static final Path PAGE = Path.of("..", "docs", "messages.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "messages.md");
 
     private final Schema schema = new Schema();
     private final StringBuilder page = new StringBuilder();
@@ -25,7 +25,7 @@ class MessageReferenceTest {
             Files.writeString(PAGE, page);
         }
         assertThat(Files.readString(PAGE))
-                .as("docs/messages.md is out of date; see the comment of this test")
+                .as("docs/reference/messages.md is out of date; see the comment of this test")
                 .isEqualTo(page.toString());
     }
 

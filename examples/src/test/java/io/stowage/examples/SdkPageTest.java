@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What a reader copies from {@code docs/sdk.md} is what is built here. */
+/** What a reader copies from {@code docs/coding/java.md} is what is built here. */
 class SdkPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "sdk.md");
+    private static final Path PAGE = Path.of("..", "docs", "coding", "java.md");
 
     @Test
     void shouldShowTheFirstProgramAsItIs() throws IOException {

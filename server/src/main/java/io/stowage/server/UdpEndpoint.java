@@ -15,7 +15,7 @@ import java.nio.channels.DatagramChannel;
 public record UdpEndpoint(String host, int port) {
     /** Said by whoever listens beyond this machine. */
     public static final String OPEN_NETWORK =
-            "clients on other machines prove who they are, but nothing is encrypted or sealed on Aeron's way: see docs/security.md for"
+            "clients on other machines prove who they are, but nothing is encrypted or sealed on Aeron's way: see docs/operating/security.md for"
                     + " TLS and WireGuard";
 
     private static final int MAX_PORT = 65_535;

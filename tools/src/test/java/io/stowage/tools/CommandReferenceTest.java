@@ -15,7 +15,7 @@ import picocli.CommandLine.Help.Ansi;
 
 /** The command reference is what the program says of itself; {@code WRITE_REFERENCE=yes} in the environment writes it anew. */
 class CommandReferenceTest {
-    private static final Path REFERENCE = Path.of("..", "docs", "cli.md");
+    private static final Path REFERENCE = Path.of("..", "docs", "reference", "commands.md");
     private static final int WIDTH = 110;
     private static final String START =
             "<!-- What follows is what the program says of itself; a test compares the two. -->";
@@ -44,7 +44,7 @@ class CommandReferenceTest {
         }
         assertThat(file.substring(introduction.length()))
                 .as(
-                        "docs/cli.md is not what the program says; run this test with WRITE_REFERENCE=yes to write it anew, then look at the difference")
+                        "docs/reference/commands.md is not what the program says; run this test with WRITE_REFERENCE=yes to write it anew, then look at the difference")
                 .isEqualTo(reference.toString());
     }
 

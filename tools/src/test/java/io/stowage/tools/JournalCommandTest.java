@@ -113,7 +113,7 @@ class JournalCommandTest {
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "RegisterChunks")
                         .complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: the schema has no command 'RegisterChunks'; the nearest one is RegisterChunk, and"
-                        + " docs/messages.md lists them");
+                        + " docs/reference/messages.md lists them");
     }
 
     private static final String SCENARIO = """

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands of the page on a lost state, as they stand there, and what else {@code chunk register --id} has to do. */
 @Timeout(300)
 class LostStateTest {
-    private static final Path PAGE = Path.of("..", "docs", "lost-state.md");
+    private static final Path PAGE = Path.of("..", "docs", "operating", "backup.md");
     private static final String CHUNK = """
             {"command":"registerChunk","chunk":@,"ip":"10.0.0.@","port":10201,"pool":"fast"}
             {"expect":{"result":"OK","chunk":@}}

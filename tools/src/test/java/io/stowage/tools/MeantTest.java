@@ -49,7 +49,7 @@ class MeantTest {
                 false,
                 false));
         final String hints =
-                String.join("\n", Meant.SENTENCES.values()) + Files.readString(Path.of("..", "docs", "health.md"));
+                String.join("\n", Meant.SENTENCES.values()) + Files.readString(Path.of("..", "docs", "reference", "health.md"));
         final List<String> named = COMMAND.matcher(hints)
                 .results()
                 .map((MatchResult found) -> found.group(1))

@@ -49,7 +49,7 @@ class TlsCommandsTest {
         elsewhere = Files.createDirectory(scratch.resolve("elsewhere"));
         Cli.run("init", "--dir", data.toString()).text();
         final Matcher blocks =
-                Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(Path.of("../docs/tls.md")));
+                Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(Path.of("../docs/operating/tls.md")));
         while (blocks.find()) {
             final Process shell = new ProcessBuilder(
                             "sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))

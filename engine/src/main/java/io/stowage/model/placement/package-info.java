@@ -1,5 +1,5 @@
 /**
- * Where does the next segment go? The rules of {@code docs/placement.md}, as plainly as they can be said: lists and filters over all
+ * Where does the next segment go? The rules of {@code docs/concepts/placement.md}, as plainly as they can be said: lists and filters over all
  * chunks, and nothing remembered. For a {@link io.stowage.model.placement.Request} in a {@link io.stowage.model.placement.Cluster}, each
  * step narrows what the one before has left:
  *

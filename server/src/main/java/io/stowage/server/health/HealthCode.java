@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * What can be wrong with a cluster. Scripts and alerts rely on the names: none may change its name or its meaning, and none may go. The table of
- * {@code docs/health.md} is made of them.
+ * {@code docs/reference/health.md} is made of them.
  */
 public enum HealthCode {
     /** Only a client can find it. */
@@ -42,7 +42,7 @@ public enum HealthCode {
 
     /** Clients over TLS are about to be locked out. */
     CERTIFICATE_ENDS(
-            "The certificate of the door for [TLS](tls.md) ends within ten days, or has ended. Of a cluster: the leader's.",
+            "The certificate of the door for [TLS](../operating/tls.md) ends within ten days, or has ended. Of a cluster: the leader's.",
             "write a new certificate and key over the files of tls.certificate and tls.key, on each member; no restart is needed",
             Level.WARN),
 
@@ -192,12 +192,12 @@ public enum HealthCode {
             Level.ERROR),
     /** Extents that a move would spread better. */
     SPREAD_POOR(
-            "Extents have more segments in one zone, rack, brick or node than the topology requires, so they may survive fewer failures than they could. The finding says whether the [repair](balance.md#spread-repair) runs.",
+            "Extents have more segments in one zone, rack, brick or node than the topology requires, so they may survive fewer failures than they could. The finding says whether the [repair](../concepts/balance.md#spread-repair) runs.",
             "wait while it is repaired; refused moves need capacity in another failure domain. 'stowage rebalance status' shows the progress",
             Level.WARN),
     /** Spread reports that are overdue. */
     SPREAD_UNKNOWN(
-            "An extent manager with data is unresponsive, or its spread report is outdated, so [what the data survives](safety.md) is not known. Not raised for one that never reports spread.",
+            "An extent manager with data is unresponsive, or its spread report is outdated, so [what the data survives](../concepts/safety.md) is not known. Not raised for one that never reports spread.",
             "wait a few seconds after a change of the topology or of a chunk's state; otherwise start the extent manager, or read its log. 'stowage em list' shows the reports",
             Level.WARN),
     /** The last segments are not on their disks. */
@@ -218,7 +218,7 @@ public enum HealthCode {
     /** Segments that nobody knows. */
     SEGMENTS_UNKNOWN(
             "Disks hold segments for which their extent manager's table cannot account: written under another chunk id, or newer than the table. They are not deleted.",
-            "if the table was restored, look for a newer one; if the disk got a new id, see docs/lost-state.md; once nothing is missing, delete them by hand",
+            "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
             Level.WARN),
     /** Poor nodes that are needed. */
     NODE_POOR(

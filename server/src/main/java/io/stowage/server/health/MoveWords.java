@@ -46,7 +46,7 @@ public final class MoveWords {
             case REPORTS_OWED -> "start them; 'stowage health' names them";
             case NO_SLOTS -> GIVE_SLOTS;
             case NO_MOVERS ->
-                "start the silent extent managers, and build the others with an SDK that takes moves (docs/sdk.md)";
+                "start the silent extent managers, and build the others with an SDK that takes moves (docs/coding/java.md)";
             case CHUNKS_UNUSABLE ->
                 "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
             case TOPOLOGY_CHANGING ->

@@ -59,7 +59,7 @@ final class RecoveryFindings {
         } else if (missing.untold() > 0) {
             findings.add(finding.withHint(
                     "nothing, if their number falls; else see the extent manager's log: it must rebuild "
-                            + "what stood on LOST chunks, and report that (docs/recovery.md)"));
+                            + "what stood on LOST chunks, and report that (docs/concepts/recovery.md)"));
         } else {
             findings.add(finding);
         }

@@ -142,7 +142,7 @@ final class RandomCluster implements AutoCloseable {
 
     /**
      * A move that was granted and given back counts as under way for minutes, and hides its segment so long. Thin clusters are not watched that long: near high water
-     * their moves may go on, see {@code docs/limits.md}.
+     * their moves may go on, see {@code docs/reference/limits.md}.
      */
     private boolean hasDataOnFailingDisk() {
         return sites.stream()

@@ -115,7 +115,7 @@ class DeclaredFaultsTest {
     @Test
     void shouldRefuseNamesAndFiguresThatMeanNothing() {
         assertThatThrownBy(() -> MutationCheck.fault("no-such-fault"))
-                .hasMessage("there is no fault 'no-such-fault'; docs/simulation-faults.md lists them");
+                .hasMessage("there is no fault 'no-such-fault'; docs/internals/simulation-faults.md lists them");
         assertThatThrownBy(() -> new MutationCheck(0, 10))
                 .hasMessage("a mutation check needs at least one seed and one step; found 0 and 10");
     }

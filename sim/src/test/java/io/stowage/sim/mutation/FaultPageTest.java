@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the list of {@code docs/simulation-faults.md} equal to the declared faults, and its table of results complete. To
+ * Keeps the list of {@code docs/internals/simulation-faults.md} equal to the declared faults, and its table of results complete. To
  * write the list anew after a change: {@code ./mvnw -pl sim test -Dtest=FaultPageTest -Dstowage.docs.update=true}; the
  * results are those of a run by hand, put in as they are printed.
  */
 class FaultPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "simulation-faults.md");
+    private static final Path PAGE = Path.of("..", "docs", "internals", "simulation-faults.md");
     private static final String BEGIN = "<!-- list: begin -->\n";
     private static final String END = "<!-- list: end -->\n";
     private static final String RESULTS = "```text\nfault ";
@@ -34,7 +34,7 @@ class FaultPageTest {
             Files.writeString(PAGE, expected);
         }
         assertThat(Files.readString(PAGE))
-                .as("docs/simulation-faults.md is out of date; see the comment of this test")
+                .as("docs/internals/simulation-faults.md is out of date; see the comment of this test")
                 .isEqualTo(expected);
     }
 
@@ -54,7 +54,7 @@ class FaultPageTest {
 
         // then
         assertThat(names)
-                .as("the results of docs/simulation-faults.md are of another list; run the check again")
+                .as("the results of docs/internals/simulation-faults.md are of another list; run the check again")
                 .isEqualTo(MutationCheck.faults().stream().map(Fault::name).toList());
         assertThat(lines).noneMatch(line -> line.contains("NOT FOUND"));
         assertThat(lines.getLast()).isEqualTo(names.size() + " of " + names.size() + " faults found");

@@ -135,7 +135,7 @@ final class ChunkActions {
                 terminal()
                         .error("warning: chunk " + former.displaced()
                                 + " had that address, and holds nothing; start its"
-                                + " daemon again as chunk " + had + " (docs/lost-state.md), then: stowage chunk remove "
+                                + " daemon again as chunk " + had + " (docs/operating/backup.md), then: stowage chunk remove "
                                 + former.displaced());
             }
             return tell(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());

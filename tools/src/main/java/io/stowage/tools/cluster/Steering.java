@@ -18,7 +18,7 @@ final class Steering {
         final RulesStatus rules = state.rules();
         if (rules.newestLevel() < RulesLevel.V0_3) {
             throw new ToolException(
-                    what + " needs a server of version 0.3 or later; upgrade this one (docs/upgrade.md)");
+                    what + " needs a server of version 0.3 or later; upgrade this one (docs/operating/upgrade.md)");
         }
         if (rules.level() < RulesLevel.V0_3) {
             throw new ToolException(what + " needs level 3 of the rules, and the cluster is at level " + rules.level()
@@ -31,7 +31,7 @@ final class Steering {
         final int level = state.rules().level();
         if (level < RulesLevel.V0_4) {
             throw new ToolException(
-                    what + " needs feature level 4, and the cluster is at level " + level + "; see docs/upgrade.md");
+                    what + " needs feature level 4, and the cluster is at level " + level + "; see docs/operating/upgrade.md");
         }
     }
 }

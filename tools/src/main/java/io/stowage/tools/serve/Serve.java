@@ -45,7 +45,7 @@ public final class Serve implements Runnable {
             description = {
                 "The cluster exists, but its state is lost, and the directory is empty: ids of its extent managers.",
                 "Nothing is placed until each has reported or was removed. Needs the cluster's UUID (stowage init --cluster).",
-                "Settings and pools have to be made again: docs/lost-state.md."
+                "Settings and pools have to be made again: docs/operating/backup.md."
             })
     private int[] afresh = {};
 
@@ -92,7 +92,7 @@ public final class Serve implements Runnable {
         return "warning: the cluster's settings, pools and licence are lost with its state; EXTENT_BYTES, for one, is "
                 + ClusterSetting.text(ConfigKey.EXTENT_BYTES, Setting.EXTENT_BYTES.defaultValue())
                 + " again. Set them before the extent managers start: 'stowage config set', 'stowage pool create';"
-                + " 'stowage export' reads them from any copy of the old directory (docs/lost-state.md)";
+                + " 'stowage export' reads them from any copy of the old directory (docs/operating/backup.md)";
     }
 
     private void serveAsMember(final Settings settings, final Path directory) {

@@ -44,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
         name = "import",
         description = {
             "Make a new data directory of pools, nodes, chunks with their ids, and what each extent manager holds.",
-            "FILE has a line of JSON for each, as 'stowage export' writes them and docs/cli.md tells."
+            "FILE has a line of JSON for each, as 'stowage export' writes them and docs/reference/commands.md tells."
         },
         footer = {
             "",

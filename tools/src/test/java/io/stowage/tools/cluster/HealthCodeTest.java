@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The manual lists every code as the program knows it; {@code WRITE_REFERENCE=yes} in the environment writes the table anew. */
 class HealthCodeTest {
-    private static final Path PAGE = Path.of("..", "docs", "health.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "health.md");
     private static final String HEAD = "| code | level | means | what helps |\n| --- | --- | --- | --- |\n";
 
     @Test
@@ -27,7 +27,7 @@ class HealthCodeTest {
             Files.writeString(PAGE, introduction + table);
         }
         assertThat(page.substring(introduction.length()))
-                .as("docs/health.md does not list the codes that there are; run this test with WRITE_REFERENCE=yes")
+                .as("docs/reference/health.md does not list the codes that there are; run this test with WRITE_REFERENCE=yes")
                 .isEqualTo(table);
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Runs the examples of the manual's page as they stand there, with the real programs. */
 record PageExamples(int port, Path ca, Path secrets) {
-    private static final Path PAGE = Path.of("..", "docs", "https.md");
+    private static final Path PAGE = Path.of("..", "docs", "coding", "https.md");
 
     /** All blocks of a language, as one text. */
     static String of(final String language) throws IOException {
@@ -40,7 +40,7 @@ record PageExamples(int port, Path ca, Path secrets) {
         try {
             run(program, "--version");
         } catch (final IOException missing) {
-            abort("the examples of docs/https.md are not run: there is no " + program);
+            abort("the examples of docs/coding/https.md are not run: there is no " + program);
         }
     }
 

@@ -66,7 +66,7 @@ class UpgradeIT {
         assertThat(counts.upgradeNs()).isLessThan(INTERRUPTION_NS);
     }
 
-    /** The steps of docs/upgrade.md for one server, with the setting in its file. */
+    /** The steps of docs/operating/upgrade.md for one server, with the setting in its file. */
     @ParameterizedTest
     @EnumSource
     void shouldGoThereAndBackByTheStepsOfThePage(final ReleasedProgram release) throws IOException {

@@ -37,7 +37,7 @@ final class CommandLineFacts {
 
     /** Alerts name them. The page has all that the program knows. */
     private static void addHealthCodes(final Facts facts) {
-        try (Stream<String> lines = Files.lines(Path.of("..", "docs", "health.md"))) {
+        try (Stream<String> lines = Files.lines(Path.of("..", "docs", "reference", "health.md"))) {
             lines.filter(line -> line.startsWith("| `"))
                     .forEach(line -> facts.add("stowage health, code " + line.split("`", 3)[1]));
         } catch (final IOException e) {

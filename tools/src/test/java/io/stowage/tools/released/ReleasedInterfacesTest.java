@@ -67,7 +67,7 @@ class ReleasedInterfacesTest {
 
                 %3$s
 
-                The promise: programs written against %1$s keep working, see docs/upgrade.md.
+                The promise: programs written against %1$s keep working, see docs/operating/upgrade.md.
                 What to do: keep what is named above. Where something new replaces it, let the old one stay and hand on to it.
                 Only if %1$s gave a wrong result that is now right, say so in tools/%4$s/corrections.txt.
                 """.formatted(

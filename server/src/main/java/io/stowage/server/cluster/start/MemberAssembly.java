@@ -452,7 +452,7 @@ public final class MemberAssembly implements AutoCloseable {
         } else if (ctx.members().size() > 1 && ctx.sessions().secrets().isSharedByMembers()) {
             LOGGER.warn(
                     "the members share one secret, so that each could speak for another: give each one of its own, which"
-                            + " 'stowage init --members' writes; docs/security.md says how to change secrets");
+                            + " 'stowage init --members' writes; docs/operating/security.md says how to change secrets");
         }
         if (!ctx.members().areLoopback()) {
             LOGGER.warn(UdpEndpoint.OPEN_NETWORK);
