@@ -48,7 +48,7 @@ record PageExamples(int port, Path ca, Path secrets) {
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment()
                 .putAll(Map.of(
-                        "DOOR",
+                        "SERVER",
                         "https://localhost:" + port,
                         "CA",
                         ca.toString(),
