@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's metrics, dashboard and alerts are those of the program. */
 class MonitoringPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "operating", "monitoring.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Path FILES = Path.of("..", "docs", "monitoring");
     private static final String START = "<!-- Made of the code. -->\n";
     private static final Pattern NAME = Pattern.compile("stowage_[a-z_]+");

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** What the manual promises of each door is shown by a test that exists. */
 class SecurityPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "operating", "security.md");
+    private static final Path PAGE = Path.of("..", "docs", "internals", "threats.md");
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test(\\.\\w+)?)`");
     private static final Pattern METHOD = Pattern.compile("void (should\\w+)\\(");
-    private static final String HEADING = "| who | sees | may ask | can use up | shown by |";
+    private static final String HEADING = "| client | can see | can request | can exhaust | tests |";
     private static final int DOORS = 6;
 
     @Test

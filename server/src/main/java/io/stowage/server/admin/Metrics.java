@@ -29,7 +29,7 @@ public final class Metrics {
     static final Metric TLS_CONNECTIONS = host(
             Metric.Type.GAUGE,
             "stowage_tls_connections",
-            "connections over [TLS](tls.md) that are open; 0 without that door");
+            "connections over [TLS](../operating/tls.md) that are open; 0 without that door");
 
     static final Metric TLS_REFUSED = host(
             Metric.Type.COUNTER,

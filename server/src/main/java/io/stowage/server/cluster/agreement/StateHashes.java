@@ -33,7 +33,7 @@ public final class StateHashes {
 
     private static final String ADVICE_WITHOUT_MAJORITY =
             "all members stop, and no state is better than the others: keep the folders of all, find the cause with 'stowage journal"
-                    + " diff --other', and begin all members with one of them ('The majority is lost' in docs/operating/cluster.md)";
+                    + " diff --other', and begin all members with one of them ('The majority is lost' in docs/operating/backup.md)";
 
     private final ClusterMemberContext ctx;
     private final StateHashPublisher hashPublisher;
