@@ -46,7 +46,7 @@ record CycleScan(
                     goodEnd = cursor.offset();
                     state = cursor.look(position, true);
                 }
-                tail = TailSearch.behind(cycle, cursor, goodEnd, cursor.searchOffset());
+                tail = TailSearch.behind(cycle, cursor, goodEnd);
                 // A live writer may have gone on meanwhile: then what was found is just the next batch.
                 if (tail.validFollows()) {
                     state = batches == 0 ? cursor.look(true) : cursor.look(position, true);

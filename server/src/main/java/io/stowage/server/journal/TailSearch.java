@@ -18,18 +18,17 @@ final class TailSearch {
     /**
      * Searches.
      *
-     * @param goodEnd  offset after the last good batch; between there and the cursor lies what passes for Chronicle's own.
-     * @param resumeAt offset, not before the cursor, from which on a batch would be one that follows.
+     * @param goodEnd offset after the last good batch; between there and the cursor lies what passes for Chronicle's own.
      */
-    static TailSearch behind(
-            final MappedCycle cycle, final ExcerptCursor cursor, final int goodEnd, final int resumeAt) {
+    static TailSearch behind(final MappedCycle cycle, final ExcerptCursor cursor, final int goodEnd) {
         final UnsafeBuffer buffer = cycle.buffer();
         final int length = cycle.length();
         int usedEnd = cursor.offset();
         for (int at = goodEnd; at + Integer.BYTES <= length; at += Integer.BYTES) {
             if (buffer.getInt(at) != 0) {
                 usedEnd = Math.max(usedEnd, at + Integer.BYTES);
-                if ((at < cursor.offset() || at >= resumeAt) && cursor.isBatchAt(at)) {
+                // In this order: a live writer may have copied its next batch since the search began.
+                if (cursor.isBatchAt(at) && (at < cursor.offset() || at >= cursor.searchOffset())) {
                     return new TailSearch(true, usedEnd);
                 }
             }
