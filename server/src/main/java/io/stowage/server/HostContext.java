@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import io.stowage.server.door.ListenerSettings;
 import io.stowage.engine.Limits;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.HostConfig;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the accessors here and in {@link #sessions()}, {@link #media()} and {@link #journal()} are only shorter ways to some of them, and a new
  * setting needs none. Fluent; concluded once, by who launches it. Not thread-safe.
  */
-public abstract class HostContext<C extends HostContext<C>> {
+public abstract class HostContext<C extends HostContext<C>> implements ListenerSettings {
     private static final int MIN_COMMAND_BYTES = 4 << 10;
 
     private final HostConfig config;
@@ -47,6 +48,7 @@ public abstract class HostContext<C extends HostContext<C>> {
     }
 
     /** {@return the value of each key, to be changed there} */
+    @Override
     public HostConfig config() {
         return config;
     }
@@ -55,11 +57,13 @@ public abstract class HostContext<C extends HostContext<C>> {
     protected abstract C self();
 
     /** {@return settings of the sessions, to be changed there} */
+    @Override
     public SessionContext sessions() {
         return sessions;
     }
 
     /** {@return settings of media driver and channels, to be changed there; a member always has a driver of its own, and listens where the members are} */
+    @Override
     public MediaContext media() {
         return media;
     }
@@ -77,6 +81,7 @@ public abstract class HostContext<C extends HostContext<C>> {
     }
 
     /** {@return directory of the host} */
+    @Override
     public Path directory() {
         return Objects.requireNonNull(directory, "directory is not set");
     }
@@ -95,6 +100,7 @@ public abstract class HostContext<C extends HostContext<C>> {
         return self();
     }
 
+    @Override
     public int maxCommandBytes() {
         return config.smallNumber(Key.SERVER_MAX_COMMAND_BYTES);
     }
@@ -218,6 +224,7 @@ public abstract class HostContext<C extends HostContext<C>> {
     }
 
     /** {@return what serves JSON at the door for TLS} */
+    @Override
     public @Nullable Function<DoorHost, HttpsSide> https() {
         return https;
     }

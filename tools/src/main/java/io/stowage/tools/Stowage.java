@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         exitCodeOnInvalidInput = ExitCode.USAGE,
         exitCodeOnExecutionException = ExitCode.FAILED)
-public final class Stowage implements Runnable {
+public final class Stowage implements Runnable, Invocation {
     private final Terminal terminal;
 
     @Spec
@@ -103,22 +103,18 @@ public final class Stowage implements Runnable {
                 .setExecutionExceptionHandler(errors);
     }
 
-    /** The root of a command. */
-    public static Stowage of(final CommandSpec command) {
-        return (Stowage) command.root().userObject();
-    }
 
-    /** Who to speak to. */
+    @Override
     public Terminal terminal() {
         return terminal;
     }
 
-    /** Whether stack traces and logs are wanted: true with {@code --verbose}. */
+    @Override
     public boolean verbose() {
         return verbose;
     }
 
-    /** Keys of the configuration that the command line sets. */
+    @Override
     public Map<String, String> overrides() {
         return overrides;
     }

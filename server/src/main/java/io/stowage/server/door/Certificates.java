@@ -4,7 +4,6 @@ import io.stowage.client.StowageException;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Framing;
-import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.FileWatch;
@@ -43,7 +42,7 @@ final class Certificates implements AutoCloseable {
     private volatile Instant expiry = Instant.EPOCH;
 
     /** @throws ServerException if the files cannot be used. */
-    Certificates(final HostContext<?> ctx) {
+    Certificates(final ListenerSettings ctx) {
         final String authorities = ctx.config().text(Key.TLS_CLIENT_CA).strip();
         files = new TlsFiles(
                 authorities.isEmpty() ? null : file(ctx, Key.TLS_CLIENT_CA),
@@ -61,7 +60,7 @@ final class Certificates implements AutoCloseable {
         watch.start();
     }
 
-    private static Path file(final HostContext<?> ctx, final Key key) {
+    private static Path file(final ListenerSettings ctx, final Key key) {
         return ctx.directory().resolve(ctx.config().text(key).strip());
     }
 

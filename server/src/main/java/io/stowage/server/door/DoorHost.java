@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.stowage.client.SessionContext;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
-import io.stowage.server.HostContext;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import java.util.UUID;
@@ -48,7 +47,7 @@ public final class DoorHost implements AutoCloseable {
     /** The way of datagrams into the loop. */
     public record ChunkWay(DatagramLink link, DatagramHost host) {}
 
-    private final HostContext<?> ctx;
+    private final ListenerSettings ctx;
     private final UUID clusterId;
     private final String channel;
     private final Leadership leadership;
@@ -64,7 +63,7 @@ public final class DoorHost implements AutoCloseable {
      * @param chunks  null where it takes no datagrams: chunks get sessions like all others then.
      */
     public DoorHost(
-            final HostContext<?> ctx,
+            final ListenerSettings ctx,
             final UUID clusterId,
             final String channel,
             final Leadership leadership,
@@ -79,7 +78,7 @@ public final class DoorHost implements AutoCloseable {
     }
 
     /** Its settings, with the secrets and the list of refusals. */
-    public HostContext<?> context() {
+    public ListenerSettings context() {
         return ctx;
     }
 

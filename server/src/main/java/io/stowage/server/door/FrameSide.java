@@ -31,7 +31,7 @@ final class FrameSide {
         this.host = host;
         this.handshakes = new FrameHandshakes(host, this);
         this.chunks =
-                way == null ? null : new ChunkRows(way, host.context().limits().chunks());
+                way == null ? null : new ChunkRows(way, host.context().config().limits().chunks());
     }
 
     FrameConnection accept(final Caller caller) {

@@ -13,7 +13,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.stowage.codecs.wire.Framing;
-import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.EndReason;
@@ -80,7 +79,7 @@ public final class TlsDoor implements AutoCloseable {
     private volatile boolean isClosed;
 
     private TlsDoor(final DoorHost host, final Certificates certificates) {
-        final HostContext<?> ctx = host.context();
+        final ListenerSettings ctx = host.context();
         final Function<DoorHost, HttpsSide> side = ctx.https();
         this.host = host;
         this.certificates = certificates;
@@ -233,7 +232,7 @@ public final class TlsDoor implements AutoCloseable {
     }
 
     private void run() {
-        final IdleStrategy idle = host.context().idleStrategySupplier().get();
+        final IdleStrategy idle = host.context().media().idleStrategySupplier().get();
         long workedNs = System.nanoTime();
         long nextTickNs = workedNs;
         long pauseNs = 0;

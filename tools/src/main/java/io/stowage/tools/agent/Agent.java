@@ -1,7 +1,7 @@
 package io.stowage.tools.agent;
 
 import io.stowage.tools.Logs;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
@@ -40,21 +40,21 @@ public final class Agent implements Runnable {
     @Override
     public void run() {
         Logs.toStandardError();
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         connect.directory().create();
         final Path directory = connect.directory().ofServerOrMember();
         final Hangup hangup = Hangup.listen();
         final Settings settings = settings(directory);
         try (Running running = Running.until(seconds, spec.commandLine());
                 ServerConnection connection = connect.open();
-                NodeAgent agent = NodeAgent.start(options, settings, directory, connection)) {
+                NodeAgent agent = NodeAgent.start(options.overrides(), settings, directory, connection)) {
             connection.atLeisure();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
             while (running.goesOn()) {
                 if (hangup.take()) {
-                    agent.reload(options, () -> settings(directory));
+                    agent.reload(options.overrides(), () -> settings(directory));
                 }
                 if (agent.poll() == 0) {
                     running.rest(agent.pauseNs());
@@ -66,8 +66,8 @@ public final class Agent implements Runnable {
     private Settings settings(final Path directory) {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(directory),
-                Stowage.of(spec).overrides());
-        settings.doubts().forEach(doubt -> Stowage.of(spec).terminal().error("warning: " + doubt));
+                Invocation.of(spec).overrides());
+        settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
         return settings;
     }
 }

@@ -1,8 +1,6 @@
 package io.stowage.tools.agent;
 
 import io.stowage.server.config.Key;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.config.Settings;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,9 +10,6 @@ import picocli.CommandLine.Option;
 
 /** What a node and its chunks are registered with. A mixin. */
 public final class AgentOptions {
-    /** Most chunks of one node. */
-    static final int CHUNKS_MAX = 256;
-
     @Option(names = "--chunks", paramLabel = "N", description = "Chunks on this machine. Default: 3.")
     private @Nullable Integer chunks;
 
@@ -54,42 +49,16 @@ public final class AgentOptions {
     /** Made by picocli. */
     public AgentOptions() {}
 
-    /** The configuration with these options on top. */
-    Settings over(final Settings settings) {
-        final Map<Key, @Nullable String> told = new EnumMap<>(Key.class);
-        told.put(Key.AGENT_CHUNKS, chunks == null ? null : chunks.toString());
-        told.put(Key.AGENT_FIRST_PORT, firstPort == null ? null : firstPort.toString());
-        told.put(Key.AGENT_DATA_IP, dataIp);
-        told.put(Key.AGENT_NODE_NAME, nodeName);
-        told.put(Key.AGENT_ZONE, zone);
-        told.put(Key.AGENT_RACK, rack);
-        told.put(Key.AGENT_BRICK, brick);
-        told.put(Key.AGENT_POOL, pool);
-        final Settings over = settings.with(told);
-        final int count = over.count(Key.AGENT_CHUNKS);
-        if (count < 1 || count > CHUNKS_MAX) {
-            throw new ToolException("a node has 1 to " + CHUNKS_MAX + " chunks here, not " + count
-                    + "; change --chunks or agent.chunks");
-        }
-        return over;
-    }
-
-    /** Directories that were named, here or in the configuration. */
-    List<Path> directories(final Settings settings) {
-        return chunkDirectories.isEmpty()
-                ? settings.list(Key.AGENT_CHUNK_DIRECTORIES).stream()
-                        .map(Path::of)
-                        .toList()
-                : chunkDirectories;
-    }
-
-    /** Whether the command line names the directories, so that the configuration's do not count. */
-    boolean areDirectoriesTold() {
-        return !chunkDirectories.isEmpty();
-    }
-
-    /** Whether a number of chunks was told, rather than left to the default. */
-    boolean isCountTold() {
-        return chunks != null;
+    NodeOverrides overrides() {
+        final Map<Key, @Nullable String> values = new EnumMap<>(Key.class);
+        values.put(Key.AGENT_CHUNKS, chunks == null ? null : chunks.toString());
+        values.put(Key.AGENT_FIRST_PORT, firstPort == null ? null : firstPort.toString());
+        values.put(Key.AGENT_DATA_IP, dataIp);
+        values.put(Key.AGENT_NODE_NAME, nodeName);
+        values.put(Key.AGENT_ZONE, zone);
+        values.put(Key.AGENT_RACK, rack);
+        values.put(Key.AGENT_BRICK, brick);
+        values.put(Key.AGENT_POOL, pool);
+        return new NodeOverrides(values, chunkDirectories);
     }
 }

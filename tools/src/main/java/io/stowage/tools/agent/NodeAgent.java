@@ -64,7 +64,7 @@ final class NodeAgent implements AutoCloseable {
 
     /** Starts to connect; it goes on trying by itself. */
     static NodeAgent start(
-            final AgentOptions options,
+            final NodeOverrides options,
             final Settings settings,
             final Path dataDirectory,
             final ServerConnection connection) {
@@ -110,7 +110,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
-    void reload(final AgentOptions options, final Supplier<Settings> configuration) {
+    void reload(final NodeOverrides options, final Supplier<Settings> configuration) {
         final AgentState next;
         try {
             final Settings settings = options.over(configuration.get());

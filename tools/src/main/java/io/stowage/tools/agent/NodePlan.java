@@ -22,7 +22,7 @@ final class NodePlan {
 
     /** Plans and remembers the plan in the data directory. */
     static NodePlan make(
-            final AgentOptions options,
+            final NodeOverrides options,
             final Settings base,
             final Path dataDirectory,
             final FileSystemProbe probe,

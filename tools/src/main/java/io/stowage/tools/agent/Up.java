@@ -5,7 +5,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.server.StandaloneServer;
 import io.stowage.tools.Logs;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ServerConnection;
@@ -57,7 +57,7 @@ public final class Up implements Runnable {
 
     @Override
     public void run() {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final Settings settings = serverOptions.settings();
         final Path directory = serverOptions.directory().create();
         Logs.toFile(directory.resolve(LOG));
@@ -72,7 +72,7 @@ public final class Up implements Runnable {
                 terminal.line(Serve.greeting(server));
                 final FirstStart firstStart = new FirstStart(operator, terminal);
                 firstStart.allowOneNode();
-                try (NodeAgent agent = NodeAgent.start(agentOptions, settings, directory, connection)) {
+                try (NodeAgent agent = NodeAgent.start(agentOptions.overrides(), settings, directory, connection)) {
                     settle(running, operator, agent, server);
                     // Told to end before the chunks were taken: their sizes are not known.
                     if (agent.isSettled()) {

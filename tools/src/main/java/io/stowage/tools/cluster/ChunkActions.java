@@ -182,7 +182,7 @@ final class ChunkActions {
                     .filter(chunk -> chunk.node() == old.node()
                             && chunk.pool() == old.pool()
                             && chunk.chunk() > old.chunk()
-                            && !Drain.isDead(chunk)
+                            && !FleetSearch.isDead(chunk)
                             && chunk.adminState() == AdminState.IN_USE)
                     .max(Comparator.comparingInt(ChunkRow::chunk))
                     .map(chunk -> "chunk " + chunk.chunk() + " (" + fleet.name(chunk)

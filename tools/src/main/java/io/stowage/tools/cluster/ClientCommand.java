@@ -7,7 +7,7 @@ import io.stowage.client.blocking.MemberRow;
 import io.stowage.codecs.ResultCode;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Observation;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.NoAnswerException;
 import io.stowage.tools.connect.ServerConnection;
@@ -59,7 +59,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     private RuntimeException unanswered(final RuntimeException failure) {
-        onNoAnswer(() -> Unanswered.diagnose(connect, opened, String.valueOf(failure.getMessage())));
+        onNoAnswer(() -> NoSession.diagnose(connect, opened, String.valueOf(failure.getMessage())));
         return failure;
     }
 
@@ -84,7 +84,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** Who to speak to. */
     protected final Terminal terminal() {
-        return Stowage.of(spec).terminal();
+        return Invocation.of(spec).terminal();
     }
 
     /** What a diagnosis is made of. Each member is asked itself: the state of the cluster does not know who runs. */

@@ -6,7 +6,7 @@ import io.stowage.client.blocking.ConfigRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Quantity;
 import io.stowage.tools.config.Settings;
@@ -113,7 +113,7 @@ final class DescribeConfig implements Runnable {
     private void describe(final Key key) {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
-                Stowage.of(spec).overrides());
+                Invocation.of(spec).overrides());
         final String value = settings.text(key);
         final String unset = key.defaultText().isEmpty() ? "empty" : key.defaultText();
         final List<String> lines = new ArrayList<>(List.of(
@@ -152,7 +152,7 @@ final class DescribeConfig implements Runnable {
     }
 
     private void show(final Map<String, @Nullable Object> object, final List<String> lines) {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         terminal.line(json ? Json.line(object) : String.join("\n", lines));
     }
 }

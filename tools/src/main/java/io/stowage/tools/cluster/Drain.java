@@ -65,10 +65,6 @@ final class Drain {
         startBytes = contract.startBytes();
     }
 
-    /** Whether its segments are rebuilt from others, and not moved. */
-    static boolean isDead(final ChunkRow chunk) {
-        return chunk.health() == Health.DISCONNECTED || chunk.health() == Health.LOST;
-    }
 
     /** As in {@code chunks 3, 4}. */
     static String names(final List<ChunkRow> chunks) {

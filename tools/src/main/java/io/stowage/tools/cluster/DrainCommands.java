@@ -113,7 +113,7 @@ final class DrainCommands {
         @Override
         protected int run(final BlockingOperator operator) {
             final Fleet fleet = Fleet.of(operator);
-            final List<ChunkRow> chunks = FleetSearch.chunks(fleet, named);
+            final List<ChunkRow> chunks = Named.rows(fleet, named);
             return drain(operator, fleet, chunks, Drain.names(chunks), "'stowage chunk remove --wait'");
         }
     }

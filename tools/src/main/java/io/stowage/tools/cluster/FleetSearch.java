@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.Health;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
@@ -28,13 +29,6 @@ final class FleetSearch {
         return chunk;
     }
 
-    /** Chunks that must be there, each once. */
-    static List<ChunkRow> chunks(final Fleet fleet, final List<Named> named) {
-        return named.stream()
-                .map(each -> each.id().isPresent() ? chunk(fleet, each.id().orElseThrow()) : chunk(fleet, each.text()))
-                .distinct()
-                .toList();
-    }
 
     /**
      * A chunk by name.
@@ -141,5 +135,10 @@ final class FleetSearch {
         } catch (final IllegalArgumentException notAnAddress) {
             return "";
         }
+    }
+
+    /** Whether its segments are rebuilt from others, and not moved. */
+    static boolean isDead(final ChunkRow chunk) {
+        return chunk.health() == Health.DISCONNECTED || chunk.health() == Health.LOST;
     }
 }

@@ -48,7 +48,7 @@ public final class Glance {
 
     /** The JSON of {@code status}. */
     public Object status() {
-        return Status.page(state, seen).json();
+        return StatusPage.page(state, seen).json();
     }
 
     public ClusterStatus counts() {
@@ -72,7 +72,7 @@ public final class Glance {
         final Optional<PoolSafety> safety = seen.safety().pool(row.pool(), row.tier());
         final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
         if (isRefusing) {
-            room.addFirst(Status.REFUSING);
+            room.addFirst(StatusPage.REFUSING);
         } else if (row.newBytes() == 0) {
             room.addFirst(PoolRoom.taken(row));
         }

@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.config.Quantity;
@@ -71,5 +72,13 @@ public record Named(String text, OptionalInt id) {
     /** As in {@code 7} or {@code 7 (n3:10201)}: a question should name what the answer is about. */
     String with(final int found) {
         return id.isPresent() ? Integer.toString(found) : found + " (" + text + ')';
+    }
+
+    /** The rows of chunks that must exist, each once. */
+    static List<ChunkRow> rows(final Fleet fleet, final List<Named> named) {
+        return named.stream()
+                .map(each -> each.id.isPresent() ? FleetSearch.chunk(fleet, each.id.orElseThrow()) : FleetSearch.chunk(fleet, each.text))
+                .distinct()
+                .toList();
     }
 }

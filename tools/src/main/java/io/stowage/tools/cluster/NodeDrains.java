@@ -168,7 +168,7 @@ final class NodeDrains {
         }
 
         private static boolean isGoing(final ChunkRow chunk) {
-            return Drain.isDead(chunk) || chunk.adminState() != AdminState.IN_USE;
+            return FleetSearch.isDead(chunk) || chunk.adminState() != AdminState.IN_USE;
         }
     }
 }

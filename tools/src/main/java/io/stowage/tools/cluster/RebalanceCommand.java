@@ -188,7 +188,7 @@ public final class RebalanceCommand extends Group {
             Steering.require(operator, SUBJECT);
             final Fleet fleet = Fleet.of(operator);
             final List<ChunkRow> chosen = Stream.concat(
-                            nodes.chunks(fleet).stream(), FleetSearch.chunks(fleet, chunks).stream())
+                            nodes.chunks(fleet).stream(), Named.rows(fleet, chunks).stream())
                     .distinct()
                     .toList();
             if (chosen.isEmpty()) {

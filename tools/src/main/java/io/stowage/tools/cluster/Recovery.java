@@ -148,7 +148,7 @@ record Recovery(
             lines.add("time left " + timeLeft());
         }
         if (!diagnosis.findings().isEmpty()) {
-            Status.addHealth(lines, diagnosis);
+            StatusPage.addHealth(lines, diagnosis);
         }
         return String.join("\n", lines);
     }

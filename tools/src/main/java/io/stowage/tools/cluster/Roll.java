@@ -111,7 +111,7 @@ final class Roll {
         await(group, () -> hold(group, isResumed, membersUp));
         // A chunk that was down before cannot be expected back, unless an earlier attempt has stopped it.
         final List<ChunkRow> before = set.chunks(session.call(Fleet::of)).stream()
-                .filter(chunk -> isResumed ? chunk.health() != Health.LOST : !Drain.isDead(chunk))
+                .filter(chunk -> isResumed ? chunk.health() != Health.LOST : !FleetSearch.isDead(chunk))
                 .toList();
         runCommand(group);
         final long endedMs = serverTimeMs();

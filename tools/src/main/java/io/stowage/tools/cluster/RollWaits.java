@@ -59,7 +59,7 @@ final class RollWaits {
     }
 
     private static String lack(final ChunkRow was, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
-        if (Drain.isDead(chunk)) {
+        if (FleetSearch.isDead(chunk)) {
             return "down";
         } else if (evidence == Evidence.RESTART && chunk.incarnation() == was.incarnation()) {
             return "not restarted";

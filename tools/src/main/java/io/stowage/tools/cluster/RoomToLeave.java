@@ -61,7 +61,7 @@ final class RoomToLeave {
     /** How full a copy may make a chunk: a rebuild may use more of it than a move. */
     private long limitPpm(final List<SpaceRow> rows) {
         final List<SpaceRow> moved = rows.stream()
-                .filter(row -> leaving.contains(row.chunk()) && !Drain.isDead(FleetSearch.chunk(fleet, row.chunk())))
+                .filter(row -> leaving.contains(row.chunk()) && !FleetSearch.isDead(FleetSearch.chunk(fleet, row.chunk())))
                 .toList();
         if (moved.isEmpty()) {
             return WHOLE_PPM - setting(ConfigKey.HEADROOM_PROTECT_PPM);

@@ -3,7 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
@@ -67,8 +67,8 @@ final class ShowConfig implements Runnable {
     private Listing<Key> settings() {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
-                Stowage.of(spec).overrides());
-        settings.doubts().forEach(doubt -> Stowage.of(spec).terminal().error("warning: " + doubt));
+                Invocation.of(spec).overrides());
+        settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
         return new Listing<>(
                 List.of(Key.values()),
                 key -> Json.object("key", key.path(), "value", settings.text(key), "source", settings.source(key)),

@@ -128,7 +128,7 @@ final class StopCheck {
                 ? 1
                 : Math.ceilDiv(rows.stream().mapToLong(SpaceRow::segments).sum(), widest);
         final List<SpaceRow> running =
-                rows.stream().filter(row -> !Drain.isDead(chunk(row))).toList();
+                rows.stream().filter(row -> !FleetSearch.isDead(chunk(row))).toList();
         final long now = running.stream().mapToLong(SpaceRow::segments).sum();
         final long then = running.stream()
                 .filter(row -> !stopping.contains(row.chunk()))

@@ -122,7 +122,7 @@ record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery rec
     private void addSafety(final List<String> lines, final PoolSafety pool, final Look look) {
         final Tier tier = pool.row().tier();
         final String label =
-                Status.label(pool.name(), tier, seen.safety().pools().size());
+                StatusPage.label(pool.name(), tier, seen.safety().pools().size());
         lines.add(cut("survives  " + label + SurvivalWords.statement(pool), look));
         seen.headroom().stream()
                 .filter(row -> row.pool() == pool.row().pool() && row.tier() == tier)

@@ -14,11 +14,8 @@ import picocli.CommandLine.Option;
 
 /** Where a server keeps its journal, secrets and configuration, and an agent its chunks. A mixin. */
 public final class DataDirectory {
-    /** Environment variable that names the data directory. */
-    public static final String VARIABLE = "STOWAGE_DIR";
-
-    /** Name of the configuration file in a data directory. */
-    public static final String CONFIGURATION = "stowage.conf";
+    /** Name of the secrets file in a data directory. */
+    public static final String SECRETS = "secrets";
 
     /** The names of members' directories. */
     private static final Pattern MEMBER = Pattern.compile("member-\\d+");
@@ -26,13 +23,13 @@ public final class DataDirectory {
     @Option(
             names = {"-d", "--dir"},
             paramLabel = "DIR",
-            description = "Data directory. Default: $" + VARIABLE + ", else ~/.stowage.")
+            description = "Data directory. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
     private @Nullable Path told;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Configuration file. Default: " + CONFIGURATION + " in the data directory, if it is there.")
+            description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it is there.")
     private @Nullable Path configuration;
 
     /** Made by picocli. */
@@ -55,14 +52,14 @@ public final class DataDirectory {
     public Path ofServerOrMember() {
         final Path path = path();
         final boolean isServers =
-                Stream.of(CONFIGURATION, "secrets", "journal").anyMatch(name -> Files.exists(path.resolve(name)));
+                Stream.of(Settings.FILE, SECRETS, "journal").anyMatch(name -> Files.exists(path.resolve(name)));
         if (configuration != null || isServers || !Files.isDirectory(path)) {
             return path;
         }
         try (Stream<Path> below = Files.list(path)) {
             return below.filter(each ->
                             MEMBER.matcher(each.getFileName().toString()).matches())
-                    .filter(each -> Files.exists(each.resolve(CONFIGURATION)))
+                    .filter(each -> Files.exists(each.resolve(Settings.FILE)))
                     .min(Comparator.naturalOrder())
                     .orElse(path);
         } catch (final IOException e) {
@@ -76,7 +73,7 @@ public final class DataDirectory {
      */
     public void requireThere() {
         if (isTold() && !Files.isDirectory(path())) {
-            throw new ToolException("there is no data directory " + path() + "; name one with --dir or $" + VARIABLE
+            throw new ToolException("there is no data directory " + path() + "; name one with --dir or $" + Settings.DIRECTORY_VARIABLE
                     + ", or a server with --connect");
         }
     }
@@ -115,7 +112,7 @@ public final class DataDirectory {
         if (configuration != null) {
             return configuration;
         }
-        final Path own = path.resolve(CONFIGURATION);
+        final Path own = path.resolve(Settings.FILE);
         return Files.exists(own) ? own : null;
     }
 
@@ -125,7 +122,7 @@ public final class DataDirectory {
     }
 
     private static String variable() {
-        return Typed.value(Objects.requireNonNullElse(System.getenv(VARIABLE), ""));
+        return Typed.value(Objects.requireNonNullElse(System.getenv(Settings.DIRECTORY_VARIABLE), ""));
     }
 
     private static String reason(final IOException e) {

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * {@code -Dstowage.} of the virtual machine, environment variables, the file, what a server has left, the defaults. Immutable.
  */
 public final class Settings {
+    /** Name of the configuration file in a data directory. */
+    public static final String FILE = "stowage.conf";
+
+    /** Environment variable that names the data directory. */
+    public static final String DIRECTORY_VARIABLE = "STOWAGE_DIR";
+
     private static final String DEFAULT = "default";
     private static final String VALUE = "value";
     private static final String SYSTEM_PREFIX = "stowage.";
@@ -30,7 +36,7 @@ public final class Settings {
 
     /** Variables of the launcher and of the data directory, which are no keys. */
     private static final List<String> OTHER_VARIABLES =
-            List.of(DataDirectory.VARIABLE, "STOWAGE_OPTS", "STOWAGE_BUILD", "STOWAGE_CACHE");
+            List.of(DIRECTORY_VARIABLE, "STOWAGE_OPTS", "STOWAGE_BUILD", "STOWAGE_CACHE");
 
     /** What Kubernetes tells all containers of a service that is called stowage, or stowage-something. */
     private static final Pattern SERVICE_LINK = Pattern.compile(

@@ -9,7 +9,7 @@ import io.stowage.server.MediaContext;
 import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsEndpoint;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
@@ -128,7 +128,7 @@ public final class ConnectOptions {
     public Settings settings() {
         return Settings.load(
                 directory.configurationFile(directory.ofServerOrMember()),
-                Stowage.of(spec).overrides());
+                Invocation.of(spec).overrides());
     }
 
     /** Whether a server was named, for commands that also work without one: true with {@code --connect}. */

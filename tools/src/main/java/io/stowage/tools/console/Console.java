@@ -18,12 +18,12 @@ public final class Console {
      * @param admin null: there is none.
      */
     public static @Nullable AdminSettings on(final @Nullable AdminSettings admin, final HostContext<?> host) {
-        return admin == null ? null : admin.withPages(view -> routes(view, host));
+        return admin == null ? null : admin.withPages(view -> routes(view, host, admin.version()));
     }
 
-    private static Map<String, Route> routes(final HostView view, final HostContext<?> host) {
+    private static Map<String, Route> routes(final HostView view, final HostContext<?> host, final String version) {
         final Map<String, Route> routes = new HashMap<>();
-        final Overviews overviews = new Overviews(new Survey(view, host));
+        final Overviews overviews = new Overviews(new Survey(view, host, version));
         routes.put("/", overviews.route(Overview::html));
         routes.put("/console/overview.json", overviews.route(Overview::json));
         routes.put("/console/health.json", overviews.route(Overview::health));

@@ -64,7 +64,7 @@ final class Questions {
         if (host instanceof ClusterMemberContext && !obstacle.isEmpty()) {
             throw new ToolException("this member's state may be old: it waits for " + obstacle);
         }
-        final WhatIf asked = new WhatIf(
+        final WhatIf asked = WhatIf.of(
                 words(request, "add"), words(request, "drain"), words(request, "lose"), words(request, "grow"));
         return view.another().read(asked::answer);
     }

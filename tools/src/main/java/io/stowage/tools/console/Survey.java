@@ -14,7 +14,6 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Silence;
 import io.stowage.server.http.Answer;
-import io.stowage.tools.Version;
 import io.stowage.tools.cluster.Glance;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Text;
@@ -28,10 +27,12 @@ import org.jspecify.annotations.Nullable;
 /** Looks at the cluster through its host, and makes an overview of that. Belongs to one thread at a time. */
 final class Survey implements Supplier<Overview> {
     private final HostView view;
+    private final String version;
     private final HostContext<?> host;
     private final @Nullable Members members;
 
-    Survey(final HostView view, final HostContext<?> host) {
+    Survey(final HostView view, final HostContext<?> host, final String version) {
+        this.version = version;
         this.view = view;
         this.host = host;
         members = host instanceof ClusterMemberContext member ? new Members(member) : null;
@@ -106,7 +107,7 @@ final class Survey implements Supplier<Overview> {
         final Map<String, @Nullable Object> json = Json.object(
                 "verdict", verdict,
                 "about", about,
-                "version", Version.text(),
+                "version", version,
                 "directory", host.directory().toAbsolutePath(),
                 "cluster", cluster);
         return new Overview(

@@ -3,7 +3,7 @@ package io.stowage.tools.demo;
 import io.stowage.engine.Limits;
 import io.stowage.tools.ExitCode;
 import io.stowage.tools.Logs;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Json;
@@ -62,8 +62,8 @@ public final class Demo implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
-        final Terminal terminal = Stowage.of(spec).terminal();
-        if (Stowage.of(spec).verbose()) {
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (Invocation.of(spec).verbose()) {
             Logs.toStandardError();
         }
         final Progress progress = new Progress(terminal);
@@ -83,7 +83,7 @@ public final class Demo implements Callable<Integer> {
 
     private DemoReport run(final Path directory, final Progress progress, final Running running) {
         try {
-            final Settings settings = Settings.load(null, Stowage.of(spec).overrides());
+            final Settings settings = Settings.load(null, Invocation.of(spec).overrides());
             return new DemoRun(
                             directory,
                             AdminEndpoint.of(settings, ""),

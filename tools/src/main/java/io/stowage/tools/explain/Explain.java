@@ -1,9 +1,10 @@
 package io.stowage.tools.explain;
 
+import io.stowage.tools.config.Settings;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.engine.explain.Explanation;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.journal.JournalDirectory;
@@ -43,7 +44,7 @@ public final class Explain implements Runnable {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Data directory of the server. Default: $" + DataDirectory.VARIABLE + ", else ~/.stowage.")
+            description = "Data directory of the server. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
     private @Nullable Path told;
 
     @Option(
@@ -95,7 +96,7 @@ public final class Explain implements Runnable {
         final Path named = told == null ? toldAsOption : told;
         final Path directory = JournalDirectory.require(named == null ? new DataDirectory().path() : named);
         final Limits limits = ServerSettings.limits(
-                JournalDirectory.settings(directory, Stowage.of(spec).overrides()));
+                JournalDirectory.settings(directory, Invocation.of(spec).overrides()));
         final History history = new History(directory, limits);
         show(position == null ? byVersion(history, limits) : at(history, limits, position));
     }
@@ -123,7 +124,7 @@ public final class Explain implements Runnable {
     }
 
     private void show(final Page page) {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
         terminal.flush();
     }

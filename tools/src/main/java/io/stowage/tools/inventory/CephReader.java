@@ -55,13 +55,13 @@ final class CephReader implements SystemReader {
                     .fault("it does not say which host an OSD is in; save '" + COMMAND
                             + "', or add the output of 'ceph osd tree -f json'");
         }
-        final List<ObjectNode> chosen = choose(roots, hints.root, findings);
+        final List<ObjectNode> chosen = choose(roots, hints.root(), findings);
         final Set<String> types = new TreeSet<>();
         items.values().forEach(item -> types.add(Fields.text(item, "type")));
         final Tree tree = new Tree(
                 items,
-                type(types, "rack", hints.rackFrom, List.of("rack"), items, findings),
-                type(types, "zone", hints.zoneFrom, ZONE_TYPES, items, findings),
+                type(types, "rack", hints.rackFrom(), List.of("rack"), items, findings),
+                type(types, "zone", hints.zoneFrom(), ZONE_TYPES, items, findings),
                 new HashSet<>(),
                 findings);
         for (final ObjectNode root : chosen) {

@@ -42,8 +42,8 @@ final class CsvFigures {
         this.rows = rows;
         this.hints = hints;
         this.findings = findings;
-        decimalMarks = hints.decimal != null
-                ? Set.of(hints.decimal == Hints.DecimalMark.COMMA ? "," : ".")
+        decimalMarks = hints.decimal() != null
+                ? Set.of(hints.decimal() == Hints.DecimalMark.COMMA ? "," : ".")
                 : Stream.of(header.size(), CsvColumn.USED, CsvColumn.FREE)
                         .flatMap(this::numbers)
                         .map(DECIMALS::matcher)
@@ -76,12 +76,12 @@ final class CsvFigures {
     }
 
     long size(final CsvRow row) {
-        return read(row, header.size(), hints.unit, "--unit TB or --unit TiB", 0);
+        return read(row, header.size(), hints.unit(), "--unit TB or --unit TiB", 0);
     }
 
     /** Used or free bytes of all disks of a row, which have that capacity. */
     long part(final CsvRow row, final CsvColumn column, final long capacityBytes) {
-        final long bytes = read(row, column, hints.usedUnit, "--used-unit %, fraction, TB or TiB", capacityBytes);
+        final long bytes = read(row, column, hints.usedUnit(), "--used-unit %, fraction, TB or TiB", capacityBytes);
         if (bytes > capacityBytes) {
             throw fault(
                     row,

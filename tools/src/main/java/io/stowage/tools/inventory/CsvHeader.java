@@ -59,7 +59,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
 
     private static Map<CsvColumn, String> told(final Hints hints) {
         final Map<CsvColumn, String> told = new EnumMap<>(CsvColumn.class);
-        hints.columns.forEach((word, heading) -> told.put(
+        hints.columns().forEach((word, heading) -> told.put(
                 Stream.of(CsvColumn.values())
                         .filter(column -> column.word().equalsIgnoreCase(word.strip()))
                         .findFirst()
@@ -68,11 +68,11 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                                         .map(CsvColumn::word)
                                         .collect(Collectors.joining(", ")))),
                 heading));
-        if (hints.rackFrom != null) {
-            told.put(CsvColumn.RACK, hints.rackFrom);
+        if (hints.rackFrom() != null) {
+            told.put(CsvColumn.RACK, hints.rackFrom());
         }
-        if (hints.zoneFrom != null) {
-            told.put(CsvColumn.ZONE, hints.zoneFrom);
+        if (hints.zoneFrom() != null) {
+            told.put(CsvColumn.ZONE, hints.zoneFrom());
         }
         return told;
     }

@@ -70,7 +70,7 @@ final class Findings {
             return;
         }
         final Disk disk =
-                found.at(settle(found.place()), hints.isOnePool ? "" : spelling("class", found.deviceClass()));
+                found.at(settle(found.place()), hints.isOnePool() ? "" : spelling("class", found.deviceClass()));
         final Disk known = disks.putIfAbsent(key(identity), disk);
         if (known == null) {
             count(disk);
@@ -104,8 +104,8 @@ final class Findings {
     private Place settle(final Place told) {
         final Place place = new Place(
                 spelling("node", told.node()),
-                Hints.NONE.equalsIgnoreCase(hints.rackFrom) ? "" : spelling("rack", told.rack()),
-                Hints.NONE.equalsIgnoreCase(hints.zoneFrom) ? "" : spelling("zone", told.zone()));
+                Hints.NONE.equalsIgnoreCase(hints.rackFrom()) ? "" : spelling("rack", told.rack()),
+                Hints.NONE.equalsIgnoreCase(hints.zoneFrom()) ? "" : spelling("zone", told.zone()));
         return places.merge(
                 place.node(),
                 place,
@@ -148,7 +148,7 @@ final class Findings {
         if (all.stream().map(Disk::deviceClass).distinct().count() > 1) {
             note("Each class of " + words.disk() + "s is planned on its own; --one-pool plans all as one");
         }
-        final Redundancy known = hints.redundancy == null ? redundancy : hints.redundancy;
+        final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
         if (known == null) {
             note("The files do not tell the redundancy: " + Redundancy.USUAL
                     + " are assumed; tell another by --redundancy 2 or 4+2");
@@ -162,7 +162,7 @@ final class Findings {
         if (disk.usedBytes() != Disk.UNKNOWN || disk.state() == Disk.State.OUT) {
             return disk;
         }
-        final Long ppm = hints.fillPpm;
+        final Long ppm = hints.fillPpm();
         if (ppm == null) {
             note("Taken as empty, for their use is not told (--fill 60% tells it)", disk.title());
             return disk;

@@ -67,8 +67,8 @@ final class LinstorReader implements SystemReader {
         if (nodes.isEmpty()) {
             findings.note("Racks and zones are properties of nodes: add the output of 'linstor -m node list'");
         }
-        final String rackKey = key(keys, "rack", hints.rackFrom, RACK, findings);
-        final String zoneKey = key(keys, "zone", hints.zoneFrom, ZONE, findings);
+        final String rackKey = key(keys, "rack", hints.rackFrom(), RACK, findings);
+        final String zoneKey = key(keys, "zone", hints.zoneFrom(), ZONE, findings);
         final Map<String, String> nodeOfSpace = new HashMap<>();
         for (final JsonNode pool : entries) {
             if (!isPool(pool)

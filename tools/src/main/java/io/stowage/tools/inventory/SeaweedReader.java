@@ -56,7 +56,7 @@ final class SeaweedReader implements SystemReader {
         if (!listing.copies.isEmpty()) {
             final Redundancy most = new Redundancy(1, listing.copies.last());
             findings.redundancy(most);
-            if (listing.copies.size() > 1 && hints.redundancy == null) {
+            if (listing.copies.size() > 1 && hints.redundancy() == null) {
                 findings.note("Volumes differ in their replication: the highest, " + most
                         + ", is taken; --redundancy tells another");
             }

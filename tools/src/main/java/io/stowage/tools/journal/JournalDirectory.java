@@ -5,7 +5,6 @@ import io.stowage.server.journal.JournalStat;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.ToolException;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Text;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ public final class JournalDirectory {
      * another limit would have refused other commands.
      */
     public static Settings settings(final Path directory, final Map<String, String> overrides) {
-        final Path file = directory.resolve(DataDirectory.CONFIGURATION);
+        final Path file = directory.resolve(Settings.FILE);
         return settings(directory, Files.exists(file) ? file : null, overrides);
     }
 

@@ -1,7 +1,7 @@
 package io.stowage.tools.journal;
 
 import io.stowage.engine.Limits;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Terminal;
 import io.stowage.tools.serve.ServerSettings;
@@ -34,12 +34,12 @@ public final class JournalSource {
      * @return settings of its file, the environment and the command line.
      */
     public Settings settings() {
-        return JournalDirectory.settings(directory(), Stowage.of(spec).overrides());
+        return JournalDirectory.settings(directory(), Invocation.of(spec).overrides());
     }
 
     /** That configuration with some keys changed. */
     public Settings settings(final Map<String, String> changes) {
-        final Map<String, String> all = new LinkedHashMap<>(Stowage.of(spec).overrides());
+        final Map<String, String> all = new LinkedHashMap<>(Invocation.of(spec).overrides());
         all.putAll(changes);
         return JournalDirectory.settings(directory(), all);
     }
@@ -55,7 +55,7 @@ public final class JournalSource {
         return new Member(
                 home,
                 ServerSettings.limits(
-                        JournalDirectory.settings(home, Stowage.of(spec).overrides())));
+                        JournalDirectory.settings(home, Invocation.of(spec).overrides())));
     }
 
     /**
@@ -68,6 +68,6 @@ public final class JournalSource {
 
     /** Who to speak to. */
     public Terminal terminal() {
-        return Stowage.of(spec).terminal();
+        return Invocation.of(spec).terminal();
     }
 }

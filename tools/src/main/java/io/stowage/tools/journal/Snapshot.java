@@ -1,7 +1,7 @@
 package io.stowage.tools.journal;
 
 import io.stowage.server.snapshot.SnapshotMaker;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Json;
@@ -41,7 +41,7 @@ public final class Snapshot implements Runnable {
 
     @Override
     public void run() {
-        final Stowage stowage = Stowage.of(spec);
+        final Invocation stowage = Invocation.of(spec);
         final Terminal terminal = stowage.terminal();
         final Path directory = JournalDirectory.require(dataDirectory.path());
         final Settings settings =

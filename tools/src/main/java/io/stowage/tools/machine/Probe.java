@@ -10,7 +10,7 @@ import io.stowage.probe.NodeProbe;
 import io.stowage.probe.NodeReport;
 import io.stowage.probe.Reading;
 import io.stowage.probe.TuningProbe;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.Version;
 import io.stowage.tools.config.DataDirectory;
@@ -127,7 +127,7 @@ public final class Probe implements Runnable {
                     "there is no data directory " + directory.path() + "; name the server's with --dir");
         }
         final Settings settings =
-                Settings.load(configurationFile(), Stowage.of(spec).overrides());
+                Settings.load(configurationFile(), Invocation.of(spec).overrides());
         return new Advisor(new TuningProbe(KernelRoots.live()), ServerNeeds.of(settings));
     }
 

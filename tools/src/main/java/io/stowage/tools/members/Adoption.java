@@ -15,7 +15,6 @@ import io.stowage.server.session.SecretsFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.MachineSecrets;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Json;
@@ -127,7 +126,7 @@ final class Adoption {
         }
 
         private String endpoint() {
-            final String endpoint = Settings.load(directories.getFirst().resolve(DataDirectory.CONFIGURATION), Map.of())
+            final String endpoint = Settings.load(directories.getFirst().resolve(Settings.FILE), Map.of())
                     .string(Key.SERVER_ENDPOINT);
             return endpoint.isEmpty() ? "shared memory only" : endpoint;
         }
@@ -145,7 +144,7 @@ final class Adoption {
         this.from = from.toAbsolutePath().normalize();
         this.to = to.toAbsolutePath().normalize();
         this.members = members;
-        final Path own = Stream.of(DataDirectory.CONFIGURATION, Backup.CONFIGURATION)
+        final Path own = Stream.of(Settings.FILE, Backup.CONFIGURATION)
                 .map(this.from::resolve)
                 .filter(Files::exists)
                 .findFirst()
@@ -196,7 +195,7 @@ final class Adoption {
 
     private List<Path> targets() {
         return members == null
-                ? Stream.of(JOURNAL, SNAPSHOTS, DataDirectory.CONFIGURATION, MemberFiles.SECRETS)
+                ? Stream.of(JOURNAL, SNAPSHOTS, Settings.FILE, MemberFiles.SECRETS)
                         .map(to::resolve)
                         .toList()
                 : members.ids().stream()
@@ -365,7 +364,7 @@ final class Adoption {
         }
         values.put(Key.SERVER_CLUSTER_ID, clusterId);
         DurableFiles.write(
-                directory.resolve(DataDirectory.CONFIGURATION),
+                directory.resolve(Settings.FILE),
                 ConfigurationFile.text(values),
                 StandardOpenOption.CREATE_NEW);
         final Secrets secrets = secrets();

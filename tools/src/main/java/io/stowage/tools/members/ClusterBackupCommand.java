@@ -5,7 +5,7 @@ import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Json;
@@ -65,7 +65,7 @@ final class ClusterBackupCommand implements Runnable {
         final MemberEndpoints members = MemberEndpoints.parse(members(settings));
         final Path folder =
                 Objects.requireNonNull(to, "required").toAbsolutePath().normalize();
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final Progress progress = new Progress(terminal);
         try (Running running = Running.until(null, spec.commandLine());
                 LogCopy copy = LogCopy.start(

@@ -12,9 +12,8 @@ import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ServerConnection;
 import io.stowage.tools.output.Confirmation;
@@ -104,7 +103,7 @@ final class ClusterReplaceMember implements Runnable {
         }
         final MemberHoldings holdings =
                 copy(directory, list, options.source(settings, others, names, others.size() > 1));
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(holdings.json()));
         } else {
@@ -135,7 +134,7 @@ final class ClusterReplaceMember implements Runnable {
     }
 
     private MemberHoldings copy(final Path directory, final ListedHosts list, final LogCopySource source) {
-        final Progress progress = new Progress(Stowage.of(spec).terminal());
+        final Progress progress = new Progress(Invocation.of(spec).terminal());
         final Path unfinished = directory.resolve(UNFINISHED);
         // Of a replacement that was broken off: which cluster and log it was of is not known.
         IoUtil.delete(unfinished.toFile(), true);
@@ -188,7 +187,7 @@ final class ClusterReplaceMember implements Runnable {
 
     private Settings settings(final Path directory) {
         if (options.directory().configurationFile() == null) {
-            throw new ToolException(directory + " has no " + DataDirectory.CONFIGURATION + ": put the files of member "
+            throw new ToolException(directory + " has no " + Settings.FILE + ": put the files of member "
                     + number + " there first, which 'stowage init --members' wrote (configuration and secrets)");
         }
         final Settings settings = options.settings();

@@ -1,7 +1,7 @@
 package io.stowage.tools.members;
 
 import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.output.Json;
 import io.stowage.tools.output.Terminal;
 import java.nio.file.Path;
@@ -78,10 +78,10 @@ final class ClusterRestore implements Runnable {
                 endpoints,
                 configuration,
                 secrets,
-                Stowage.of(spec).overrides());
+                Invocation.of(spec).overrides());
         final Adoption.Adopted restored = adoption.run();
         final boolean hasNewSecrets = adoption.knownSecrets() == null;
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             final Map<String, @Nullable Object> page = restored.json();
             page.put("newSecrets", hasNewSecrets);

@@ -5,7 +5,7 @@ import io.stowage.client.ServerChannel;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.tools.ExitCode;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.connect.ConnectOptions;
@@ -98,7 +98,7 @@ final class ClusterStatus extends LocalMembersCommand implements IExitCodeGenera
                 ? connect
                 : ConnectOptions.configured(Settings.load(
                         directory().configurationFile(directory().ofServerOrMember()),
-                        Stowage.of(spec()).overrides()));
+                        Invocation.of(spec()).overrides()));
         if (ServerChannel.isCluster(told)) {
             return told;
         }

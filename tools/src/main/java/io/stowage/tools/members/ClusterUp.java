@@ -4,9 +4,8 @@ import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import io.stowage.tools.output.Terminal;
 import io.stowage.tools.serve.Running;
@@ -81,7 +80,7 @@ final class ClusterUp implements Runnable {
                     processes.add(start(member, directories));
                 }
                 supervise(running, processes, directories);
-                say(Stowage.of(spec).terminal(), "the members stop");
+                say(Invocation.of(spec).terminal(), "the members stop");
             } finally {
                 // All at once: a member that is left alone would wait for the others.
                 processes.forEach(MemberProcess::terminate);
@@ -129,11 +128,11 @@ final class ClusterUp implements Runnable {
 
     private MemberProcess start(final int member, final List<Path> directories) {
         return MemberProcess.start(
-                member, directories.get(member), Stowage.of(spec).overrides());
+                member, directories.get(member), Invocation.of(spec).overrides());
     }
 
     private void supervise(final Running running, final List<MemberProcess> processes, final List<Path> directories) {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         say(
                 terminal,
                 processes.size() + " members start; their logs are " + MemberProcess.LOG
@@ -168,7 +167,7 @@ final class ClusterUp implements Runnable {
                 }
                 if (process.isDueAgain()) {
                     final MemberProcess again = process.again(
-                            directories.get(member), Stowage.of(spec).overrides());
+                            directories.get(member), Invocation.of(spec).overrides());
                     processes.set(member, again);
                     say(
                             terminal,
@@ -202,7 +201,7 @@ final class ClusterUp implements Runnable {
 
     private void tellHowToReach(
             final Terminal terminal, final List<MemberProcess> processes, final List<Path> directories) {
-        final Path configuration = directories.getFirst().resolve(DataDirectory.CONFIGURATION);
+        final Path configuration = directories.getFirst().resolve(Settings.FILE);
         final String members = Settings.load(configuration, Map.of()).string(Key.CLUSTER_MEMBERS);
         say(
                 terminal,

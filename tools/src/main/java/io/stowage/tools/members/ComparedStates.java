@@ -4,7 +4,6 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.stowage.server.ServerCounter;
 import io.stowage.server.config.Key;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import java.io.File;
 import java.nio.MappedByteBuffer;
@@ -28,7 +27,7 @@ record ComparedStates(long votes, long agreed) {
     static Map<Integer, ComparedStates> ofMembersIn(final List<Path> directories) {
         final Map<Integer, ComparedStates> found = new HashMap<>();
         for (final Path directory : directories) {
-            final Path file = directory.resolve(DataDirectory.CONFIGURATION);
+            final Path file = directory.resolve(Settings.FILE);
             final String member =
                     Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
             // A member that was told its number on the command line is not known by it here.

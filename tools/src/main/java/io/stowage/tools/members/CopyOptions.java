@@ -5,7 +5,7 @@ import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class CopyOptions {
     Settings settings() {
         return Settings.load(
                 directory.configurationFile(directory.ofServerOrMember()),
-                Stowage.of(spec).overrides());
+                Invocation.of(spec).overrides());
     }
 
     LogCopySource source(

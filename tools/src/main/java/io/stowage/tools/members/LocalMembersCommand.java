@@ -1,6 +1,6 @@
 package io.stowage.tools.members;
 
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.output.Terminal;
@@ -69,6 +69,6 @@ abstract class LocalMembersCommand implements Runnable {
     }
 
     final Terminal terminal() {
-        return Stowage.of(spec).terminal();
+        return Invocation.of(spec).terminal();
     }
 }

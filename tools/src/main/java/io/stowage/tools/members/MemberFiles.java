@@ -10,7 +10,6 @@ import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
-import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.MachineSecrets;
 import io.stowage.tools.config.Settings;
 import java.io.IOException;
@@ -88,7 +87,7 @@ public final class MemberFiles {
             try {
                 OwnerOnly.createFolder(directory);
                 DurableFiles.write(
-                        directory.resolve(DataDirectory.CONFIGURATION),
+                        directory.resolve(Settings.FILE),
                         ConfigurationFile.text(values),
                         StandardOpenOption.CREATE_NEW);
             } catch (final IOException e) {
@@ -123,7 +122,7 @@ public final class MemberFiles {
 
     /** Directory of a member's media driver: the one that its configuration names, or the default. */
     static String aeronDirectory(final Path directory) {
-        final Path file = directory.resolve(DataDirectory.CONFIGURATION);
+        final Path file = directory.resolve(Settings.FILE);
         final String told =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.MEDIA_AERON_DIRECTORY);
         return told.isEmpty() ? MediaContext.defaultAeronDirectoryName(directory) : told;
@@ -144,7 +143,7 @@ public final class MemberFiles {
 
     /** Number that a data directory's configuration gives the member; none where it names none. */
     static OptionalInt configuredMember(final Path directory) {
-        final Path file = directory.resolve(DataDirectory.CONFIGURATION);
+        final Path file = directory.resolve(Settings.FILE);
         final String told =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
         return told.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(told));
@@ -163,7 +162,7 @@ public final class MemberFiles {
             final List<Path> many = below.filter(each -> number(each) >= 0)
                     .sorted((one, other) -> Integer.compare(number(one), number(other)))
                     .toList();
-            return !many.isEmpty() || !Files.exists(path.resolve(DataDirectory.CONFIGURATION)) ? many : List.of(path);
+            return !many.isEmpty() || !Files.exists(path.resolve(Settings.FILE)) ? many : List.of(path);
         } catch (final IOException e) {
             throw new ToolException(path + " cannot be read: " + e.getMessage(), e);
         }

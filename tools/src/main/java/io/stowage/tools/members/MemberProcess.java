@@ -1,6 +1,5 @@
 package io.stowage.tools.members;
 
-import io.stowage.tools.Stowage;
 import io.stowage.tools.ToolException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -17,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A member in a Java virtual machine of its own, with the options of this one; what it says goes into a file in its directory. */
 final class MemberProcess implements AutoCloseable {
+    private static final String MAIN_CLASS = "io.stowage.tools.Stowage";
+
     /** Where a member's words go, in its data directory. */
     static final String LOG = "member.log";
 
@@ -105,7 +106,7 @@ final class MemberProcess implements AutoCloseable {
                 .orElseGet(() ->
                         Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Stowage.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
         command.addAll(List.of("serve", "--dir", directory.toString()));
         overrides.forEach((key, value) -> command.addAll(List.of("-D", key + '=' + value)));
         final Path log = directory.resolve(LOG);

@@ -1,6 +1,6 @@
 package io.stowage.tools.output;
 
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import java.io.Serial;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +33,7 @@ public final class Confirmation {
             return;
         }
         try {
-            if (!Stowage.of(spec).terminal().confirm(question)) {
+            if (!Invocation.of(spec).terminal().confirm(question)) {
                 throw new ToolException("nothing was done");
             }
         } catch (final Missing missing) {

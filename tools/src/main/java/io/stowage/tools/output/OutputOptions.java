@@ -1,6 +1,6 @@
 package io.stowage.tools.output;
 
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,7 +39,7 @@ public final class OutputOptions {
 
     /** Shows it again and again on a screen, unless another time was told. */
     public void live(final double seconds) {
-        if (watchSeconds == 0 && !json && Stowage.of(spec).terminal().isScreen()) {
+        if (watchSeconds == 0 && !json && Invocation.of(spec).terminal().isScreen()) {
             watchSeconds = seconds;
         }
     }
@@ -62,7 +62,7 @@ public final class OutputOptions {
 
     /** Shows one page; where pages are watched, in place of the one before. */
     public void showOnce(final Page page) {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();
         if (watchSeconds > 0) {
             terminal.clear();

@@ -17,13 +17,13 @@ final class Changes {
 
     /** {@return a sentence on each} */
     static List<String> apply(
-            final WhatIfOptions asked,
+            final WhatIf asked,
             final Sandbox sandbox,
             final Fleet fleet,
             final Places places,
             final Vocabulary words) {
-        final List<Places.Part> lost = find(asked.losses, places);
-        final List<Places.Part> drained = find(asked.drains, places);
+        final List<Places.Part> lost = find(asked.losses(), places);
+        final List<Places.Part> drained = find(asked.drains(), places);
         final FleetBuilder builder = new FleetBuilder(sandbox);
         chunks(lost).forEach(chunk -> lose(builder, chunk, places.nodeOf(chunk)));
         // What is lost is taken out too, so that one query tells whether all that leaves finds room.
@@ -47,7 +47,7 @@ final class Changes {
                 places,
                 words,
                 Stream.concat(lost.stream(), drained.stream()).toList());
-        asked.additions.forEach(text -> sentences.add(additions.add(Addition.read(text))));
+        asked.additions().forEach(text -> sentences.add(additions.add(Addition.read(text))));
         final long leaving = fleet.chunks().stream()
                 .filter(chunk -> chunk.health() == Health.LOST || chunk.adminState() == AdminState.REMOVING)
                 .count();

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 record Forecast(
         List<String> changes, long bytesPerSecond, @Nullable Growth growth, LocalDate today, List<PoolOutcome> pools) {
     /** Leaves the sandbox as it is. */
-    static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIfOptions asked, final LocalDate today) {
+    static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf asked, final LocalDate today) {
         final Understood understood = before.understood();
         final long speed = asked.bytesPerSecond();
         if (before.today().isEmpty()) {
             throw new ToolException(
                     "no disk has told its size yet; for a cluster that does not exist, plan with a table by --of");
         }
-        final int furtherChunks = (asked.additions.isEmpty() ? 0 : Addition.MAX_DISKS)
+        final int furtherChunks = (asked.additions().isEmpty() ? 0 : Addition.MAX_DISKS)
                 + understood.undersized().stream()
                         .mapToInt(pool -> pool.missingCopies() * pool.partCount())
                         .sum();
@@ -41,7 +41,7 @@ record Forecast(
             final Fleet fleet = Fleet.of(changed.queries());
             final Places places = new Places(fleet, changed.diskNames(), understood);
             final Growth growth =
-                    asked.growth == null ? null : Growth.read(asked.growth, understood.redundancy(), places);
+                    asked.growth() == null ? null : Growth.read(asked.growth(), understood.redundancy(), places);
             final List<String> changes =
                     new ArrayList<>(Changes.apply(asked, changed, fleet, places, understood.words()));
             InventoryLoader.addMissingCopies(changed, understood.undersized());

@@ -1,11 +1,18 @@
 package io.stowage.tools.plan;
 
+import java.util.Map;
+import io.stowage.tools.serve.ServerSettings;
+import io.stowage.tools.journal.ReplayedState;
+import io.stowage.tools.journal.JournalDirectory;
+import io.stowage.tools.ToolException;
+import io.stowage.engine.Limits;
+import io.stowage.engine.Engine;
+import io.stowage.tools.inventory.HintOptions;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.tools.ExitCode;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
-import io.stowage.tools.inventory.Hints;
 import io.stowage.tools.inventory.Inventories;
 import io.stowage.tools.inventory.Inventory;
 import io.stowage.tools.journal.PointInLog;
@@ -15,8 +22,6 @@ import io.stowage.tools.output.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,7 +90,7 @@ public final class Plan implements Callable<Integer> {
     private WhatIfOptions whatIf = new WhatIfOptions();
 
     @Mixin(name = "hints")
-    private Hints hints = new Hints();
+    private HintOptions hints = new HintOptions();
 
     @Mixin
     private ConnectOptions connect = new ConnectOptions();
@@ -99,24 +104,24 @@ public final class Plan implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (!files.isEmpty()) {
-            final Inventory inventory = Inventories.read(files, hints);
+            final Inventory inventory = Inventories.read(files, hints.hints());
             try (Sandbox sandbox = InventoryLoader.load(inventory)) {
                 return answer(sandbox, Understood.of(inventory, sandbox));
             }
         } else if (directory != null) {
             try (Sandbox sandbox =
-                    StateCopy.ofDirectory(directory, point, Stowage.of(spec).overrides(), terminal)) {
+                    ofDirectory(directory, point, Invocation.of(spec).overrides(), terminal)) {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
                 return answer(
                         sandbox,
-                        Understood.of("the journal of " + directory + " at " + time, sandbox, hints.redundancy()));
+                        Understood.of("the journal of " + directory + " at " + time, sandbox, hints.hints().redundancy()));
             }
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                return answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.redundancy()));
+                return answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.hints().redundancy()));
             }
         }
     }
@@ -131,20 +136,12 @@ public final class Plan implements Callable<Integer> {
         final Instant now = point.equals(PointInLog.END)
                 ? Instant.now()
                 : Instant.ofEpochMilli(sandbox.local().nowMs());
-        final Page page = page(sandbox, understood, whatIf, now);
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Page page = whatIf.whatIf().page(sandbox, understood, now);
+        final Terminal terminal = Invocation.of(spec).terminal();
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
         return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
     }
 
-    static Page page(
-            final Sandbox sandbox, final Understood understood, final WhatIfOptions whatIf, final Instant now) {
-        final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
-        return whatIf.isAsked()
-                ? new WhatIfPage(
-                        today, Forecast.of(sandbox, today, whatIf, LocalDate.ofInstant(now, ZoneId.systemDefault())))
-                : today;
-    }
 
     private void check() {
         final ParseResult told = spec.commandLine().getParseResult();
@@ -170,7 +167,7 @@ public final class Plan implements Callable<Integer> {
         if (directory == null && told.hasMatchedOption("--at")) {
             throw wrong("--at is a point in a journal; name its data directory");
         }
-        if (!whatIf.isAsked() && whatIf.speed != null) {
+        if (!whatIf.whatIf().isAsked() && whatIf.speed != null) {
             throw wrong("--speed is for a what-if; name one, like --balance");
         }
         for (final OptionSpec hint :
@@ -185,5 +182,23 @@ public final class Plan implements Callable<Integer> {
 
     private ParameterException wrong(final String message) {
         return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** The state that the snapshots and the journal of a data directory have at a point, within its limits. */
+    static Sandbox ofDirectory(
+            final Path directory,
+            final PointInLog point,
+            final Map<String, String> overrides,
+            final Terminal terminal) {
+        final Limits limits =
+                ServerSettings.limits(JournalDirectory.settings(JournalDirectory.require(directory), overrides));
+        final Engine engine =
+                ReplayedState.at(directory, limits, point, true, terminal).engine();
+        if (!engine.isStarted()) {
+            engine.close();
+            throw new ToolException(
+                    directory + " holds no state " + (point.equals(PointInLog.END) ? "yet" : "at that point"));
+        }
+        return StateCopy.ofEngine(engine);
     }
 }

@@ -16,20 +16,12 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.journal.JournalDirectory;
-import io.stowage.tools.journal.PointInLog;
-import io.stowage.tools.journal.ReplayedState;
-import io.stowage.tools.output.Terminal;
 import io.stowage.tools.output.Text;
-import io.stowage.tools.serve.ServerSettings;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -79,21 +71,8 @@ final class StateCopy {
         return rules.newestLevel() >= RulesLevel.V0_3;
     }
 
-    /** The very state that the snapshots and the journal of a data directory have at a point, within its limits, raised to the newest rules. To be closed. */
-    static Sandbox ofDirectory(
-            final Path directory,
-            final PointInLog point,
-            final Map<String, String> overrides,
-            final Terminal terminal) {
-        final Limits limits =
-                ServerSettings.limits(JournalDirectory.settings(JournalDirectory.require(directory), overrides));
-        final Engine engine =
-                ReplayedState.at(directory, limits, point, true, terminal).engine();
-        if (!engine.isStarted()) {
-            engine.close();
-            throw new ToolException(
-                    directory + " holds no state " + (point.equals(PointInLog.END) ? "yet" : "at that point"));
-        }
+    /** The very state of a started engine, raised to the newest feature level. Closing the sandbox closes the engine. */
+    static Sandbox ofEngine(final Engine engine) {
         final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
         noteLevel(engine.level(), sandbox.notes());
         sandbox.reported(DataSafety.of(sandbox.queries()));

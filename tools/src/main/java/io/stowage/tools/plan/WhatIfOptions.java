@@ -1,6 +1,5 @@
 package io.stowage.tools.plan;
 
-import io.stowage.tools.ToolException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,18 +63,11 @@ public final class WhatIfOptions {
     /** Made by picocli. */
     public WhatIfOptions() {}
 
-    boolean isAsked() {
-        return balances || growth != null || !additions.isEmpty() || !drains.isEmpty() || !losses.isEmpty();
+    WhatIf whatIf() {
+        return new WhatIf(additions, drains, losses, growth, balances, speed);
     }
 
-    long bytesPerSecond() {
-        try {
-            return Rate.read(speed == null ? "50MiB/s" : speed).bytesIn(1);
-        } catch (final IllegalArgumentException wrong) {
-            throw new ToolException(
-                    "--speed '" + speed + "' cannot be used: " + wrong.getMessage() + "; an example is 100MB/s", wrong);
-        }
-    }
+
 
     /** Takes the words up to the next option or the path of a directory as one value, so that it needs no quotes. */
     public static final class Phrase implements IParameterConsumer {

@@ -9,7 +9,7 @@ import io.stowage.sim.scenario.ScenarioException;
 import io.stowage.sim.scenario.ScenarioRunner;
 import io.stowage.sim.scenario.ScenarioTarget;
 import io.stowage.sim.scenario.ServerTarget;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.connect.ServerConnection;
@@ -68,7 +68,7 @@ public final class ScenarioCommand implements Runnable {
     }
 
     private void run(final ScenarioTarget target) {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         try (Reader reader =
                 file.equals(STANDARD_INPUT) ? terminal.in() : TextReader.of(Files.newInputStream(Path.of(file)))) {
             new ScenarioRunner(target).run(reader, terminal.out());

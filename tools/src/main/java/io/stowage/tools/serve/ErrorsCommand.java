@@ -1,7 +1,7 @@
 package io.stowage.tools.serve;
 
 import io.stowage.server.ServerErrorLog;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.output.Column;
@@ -64,7 +64,7 @@ public final class ErrorsCommand implements Runnable {
         if (!previous && !Files.exists(server.resolve(file))) {
             throw new ToolException("no server has run in " + server + "; name its data directory with --dir");
         }
-        final boolean isVerbose = Stowage.of(spec).verbose();
+        final boolean isVerbose = Invocation.of(spec).verbose();
         output.show(() -> page(read(server, file), isVerbose), () -> {});
     }
 

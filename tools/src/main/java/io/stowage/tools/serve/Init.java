@@ -1,11 +1,12 @@
 package io.stowage.tools.serve;
 
+import io.stowage.tools.config.Settings;
 import io.stowage.server.DurableFiles;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.ConfigurationFile;
 import io.stowage.tools.config.DataDirectory;
@@ -40,9 +41,6 @@ import picocli.CommandLine.Spec;
             "secrets.extent-manager where a service places extents, secrets.operator where people run commands."
         })
 public final class Init implements Runnable {
-    /** Name of the secrets file in a data directory. */
-    public static final String SECRETS = "secrets";
-
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -88,8 +86,8 @@ public final class Init implements Runnable {
             initMembers(path, MemberEndpoints.parse(members));
             return;
         }
-        final Path configuration = place(path.resolve(DataDirectory.CONFIGURATION));
-        final Path secrets = place(path.resolve(SECRETS));
+        final Path configuration = LateSecrets.place(path.resolve(Settings.FILE));
+        final Path secrets = LateSecrets.place(path.resolve(DataDirectory.SECRETS));
         if (Files.exists(path.resolve("journal"))) {
             throw new ToolException(path + " belongs to a cluster already; choose another directory with --dir, or"
                     + " write the secrets files that it lacks with 'stowage init --add-secrets'");
@@ -109,7 +107,7 @@ public final class Init implements Runnable {
         } catch (final IOException e) {
             throw new ToolException(configuration + " cannot be written: " + e.getMessage(), e);
         }
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(Json.object(
                     "cluster",
@@ -131,16 +129,6 @@ public final class Init implements Runnable {
         terminal.line("Start the server with: stowage serve --dir " + path);
     }
 
-    /** Where a new file goes: a link that leads to none yet says where it shall be, as packages make them into /etc. */
-    static Path place(final Path file) {
-        try {
-            return Files.isSymbolicLink(file) && !Files.exists(file)
-                    ? file.resolveSibling(Files.readSymbolicLink(file))
-                    : file;
-        } catch (final IOException e) {
-            throw new ToolException(file + " cannot be read: " + e.getMessage(), e);
-        }
-    }
 
     private void addSecrets() {
         if (clusterId != null || members != null) {
@@ -149,8 +137,8 @@ public final class Init implements Runnable {
         }
         final Path path = directory.path();
         final LateSecrets.Written written =
-                LateSecrets.write(directory, Stowage.of(spec).overrides());
-        final Terminal terminal = Stowage.of(spec).terminal();
+                LateSecrets.write(directory, Invocation.of(spec).overrides());
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(Json.object(
                     "secrets",
@@ -178,7 +166,7 @@ public final class Init implements Runnable {
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
         final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
         final List<Path> directories = MemberFiles.write(path, endpoints, cluster, Map.of());
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(Json.object(
                     "cluster",

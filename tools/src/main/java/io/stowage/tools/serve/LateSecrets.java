@@ -1,5 +1,6 @@
 package io.stowage.tools.serve;
 
+import java.io.IOException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
@@ -35,7 +36,7 @@ final class LateSecrets {
         final Settings settings = Settings.load(directory.configurationFile(servers.getFirst()), overrides);
         final String configured = settings.string(Key.SERVER_SECRETS_FILE);
         final List<Path> present = servers.stream()
-                .map(server -> server.resolve(configured.isEmpty() ? Init.SECRETS : configured))
+                .map(server -> server.resolve(configured.isEmpty() ? DataDirectory.SECRETS : configured))
                 .filter(Files::exists)
                 .toList();
         if (present.size() == servers.size()) {
@@ -53,7 +54,7 @@ final class LateSecrets {
         }
         final Secrets secrets = generate(settings.string(Key.CLUSTER_MEMBERS), servers.size(), path);
         final List<Path> files = servers.stream()
-                .map(server -> Init.place(server.resolve(Init.SECRETS)))
+                .map(server -> place(server.resolve(DataDirectory.SECRETS)))
                 .toList();
         for (final Path file : files) {
             if (Files.exists(file)) {
@@ -78,5 +79,16 @@ final class LateSecrets {
                             + "; name a folder that holds their data directories, or links to them, as member-0 and so on");
         }
         return Secrets.generate(random).withMembers(random, ids);
+    }
+
+    /** Where a new file goes: a link that leads to none yet says where it shall be, as packages make them into /etc. */
+    static Path place(final Path file) {
+        try {
+            return Files.isSymbolicLink(file) && !Files.exists(file)
+                    ? file.resolveSibling(Files.readSymbolicLink(file))
+                    : file;
+        } catch (final IOException e) {
+            throw new ToolException(file + " cannot be read: " + e.getMessage(), e);
+        }
     }
 }

@@ -6,7 +6,7 @@ import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
 import io.stowage.tools.Logs;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.cluster.ClusterSetting;
 import io.stowage.tools.config.Settings;
@@ -61,7 +61,7 @@ public final class Serve implements Runnable {
     @Override
     public void run() {
         Logs.toStandardError();
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final Settings settings = options.settings();
         final Path directory = options.directory().create();
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
@@ -100,7 +100,7 @@ public final class Serve implements Runnable {
             throw new ParameterException(spec.commandLine(), "--afresh is for a server that stands alone");
         }
         NameLookups.keepShortly();
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
                 ClusterMember server =
                         ClusterMember.launch(ServerSettings.memberContext(settings, directory, member))) {

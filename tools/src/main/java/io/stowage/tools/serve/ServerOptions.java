@@ -1,7 +1,7 @@
 package io.stowage.tools.serve;
 
 import io.stowage.server.config.Key;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
 import java.util.EnumMap;
@@ -43,7 +43,7 @@ public final class ServerOptions {
     /** The configuration, with these options on top. */
     public Settings settings() {
         final Settings settings =
-                Settings.load(directory.configurationFile(), Stowage.of(spec).overrides());
+                Settings.load(directory.configurationFile(), Invocation.of(spec).overrides());
         final Map<Key, @Nullable String> told = new EnumMap<>(Key.class);
         if (port != null) {
             if (port < 0 || port > PORT_MAX) {
@@ -54,7 +54,7 @@ public final class ServerOptions {
             told.put(Key.SERVER_ENDPOINT, (colon < 0 ? "localhost" : endpoint.substring(0, colon)) + ':' + port);
         }
         final Settings all = settings.with(told);
-        all.doubts().forEach(doubt -> Stowage.of(spec).terminal().error("warning: " + doubt));
+        all.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
         return all;
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.tools.serve;
 
+import io.stowage.tools.config.DataDirectory;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Limits;
 import io.stowage.probe.CpuSet;
@@ -136,7 +137,7 @@ public final class ServerSettings {
 
     private static void secrets(final Settings settings, final Path directory, final SessionContext sessions) {
         final String configured = settings.string(Key.SERVER_SECRETS_FILE);
-        final Path file = directory.resolve(configured.isEmpty() ? Init.SECRETS : configured);
+        final Path file = directory.resolve(configured.isEmpty() ? DataDirectory.SECRETS : configured);
         if (!configured.isEmpty() || Files.exists(file)) {
             sessions.secretsFile(file);
         } else {

@@ -8,7 +8,7 @@ import io.stowage.sim.simulation.SafetySimulation;
 import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.tools.OptionFigures;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.output.Terminal;
 import io.stowage.tools.serve.Running;
 import java.util.List;
@@ -146,7 +146,7 @@ public final class Sim implements Callable<Integer> {
             chunks = isGiven("--chunks") ? chunks : SafetySimulation.CHUNKS;
             checkSafety();
         }
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final int workers = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
         if (mutations || fault != null) {
             final int most = seeds == null ? MUTATION_SEEDS : (int) seeds.to();

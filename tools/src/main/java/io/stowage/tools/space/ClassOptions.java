@@ -5,7 +5,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.state.Setting;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.Quantity;
 import io.stowage.tools.output.Candidates;
@@ -104,7 +104,7 @@ public final class ClassOptions {
         }
         final String likelier = Quantity.SIZE.likelier(segmentSize, Setting.EXTENT_BYTES.defaultValue());
         if (!likelier.isEmpty()) {
-            Stowage.of(spec)
+            Invocation.of(spec)
                     .terminal()
                     .error("warning: a segment has " + Text.bytes(bytes) + "; write '" + likelier
                             + "' if that is meant");

@@ -4,7 +4,7 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.Setting;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.journal.CommandSchema;
 import io.stowage.tools.journal.JournalSource;
@@ -48,7 +48,7 @@ public final class Export implements Runnable {
 
     @Override
     public void run() {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         try (ReplayedState state =
                 ReplayedState.at(source.directory(), source.limits(), PointInLog.END, true, terminal)) {
             if (!state.engine().isStarted()) {

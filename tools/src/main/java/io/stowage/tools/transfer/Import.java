@@ -11,7 +11,7 @@ import io.stowage.sim.scenario.ScenarioException;
 import io.stowage.sim.scenario.ScenarioRunner;
 import io.stowage.sim.scenario.ScenarioTarget;
 import io.stowage.sim.scenario.ServerTarget;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.ToolException;
 import io.stowage.tools.config.DataDirectory;
 import io.stowage.tools.config.Settings;
@@ -82,7 +82,7 @@ public final class Import implements Runnable {
             throw new ToolException(path + " holds a state already; choose an empty directory with --dir");
         }
         final Settings settings = Settings.load(
-                directory.configurationFile(path), Stowage.of(spec).overrides());
+                directory.configurationFile(path), Invocation.of(spec).overrides());
         final int[] ems = ems();
         // Where a line is wrong, nothing of it is left in the directory.
         final Path work = path.resolve("importing");
@@ -99,7 +99,7 @@ public final class Import implements Runnable {
         } finally {
             IoUtil.delete(work.toFile(), true);
         }
-        Stowage.of(spec)
+        Invocation.of(spec)
                 .terminal()
                 .line(
                         json

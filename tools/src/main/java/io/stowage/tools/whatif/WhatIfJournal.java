@@ -3,7 +3,7 @@ package io.stowage.tools.whatif;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.journal.JournalStat;
-import io.stowage.tools.Stowage;
+import io.stowage.tools.Invocation;
 import io.stowage.tools.journal.CommandSchema;
 import io.stowage.tools.journal.JournalDirectory;
 import io.stowage.tools.journal.JournalEntries;
@@ -87,7 +87,7 @@ public final class WhatIfJournal implements Runnable {
 
     @Override
     public void run() {
-        final Terminal terminal = Stowage.of(spec).terminal();
+        final Terminal terminal = Invocation.of(spec).terminal();
         final Path directory = source.directory();
         final CommandSchema schema = new CommandSchema();
         final OtherSettings changes = changes();

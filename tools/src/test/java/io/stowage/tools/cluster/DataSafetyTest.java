@@ -235,7 +235,7 @@ class DataSafetyTest {
     }
 
     private JsonNode planOfLostRack() {
-        return Cli.parse(Json.page(new WhatIf("", "", "r1", "").answer(site.queries)));
+        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").answer(site.queries)));
     }
 
     private void placeInRacks(final int racks) {
@@ -281,11 +281,11 @@ class DataSafetyTest {
     }
 
     private String status() {
-        return flat(Status.page(site.queries, seen()).text(Look.PLAIN));
+        return flat(StatusPage.page(site.queries, seen()).text(Look.PLAIN));
     }
 
     private JsonNode statusJson() {
-        return json(Status.page(site.queries, seen()));
+        return json(StatusPage.page(site.queries, seen()));
     }
 
     private String top() {

@@ -253,7 +253,7 @@ class InventoriesTest {
     }
 
     private Inventory read(final String options, final String... texts) throws IOException {
-        final Hints hints = new Hints();
+        final HintOptions hints = new HintOptions();
         new CommandLine(hints)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(options.isEmpty() ? new String[0] : options.split(" ", -1));
@@ -261,7 +261,7 @@ class InventoriesTest {
         for (final String text : texts) {
             files.add(file(text, StandardCharsets.UTF_8));
         }
-        return Inventories.read(files, hints);
+        return Inventories.read(files, hints.hints());
     }
 
     private Path file(final String text, final Charset charset) throws IOException {

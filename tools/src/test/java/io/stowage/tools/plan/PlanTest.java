@@ -249,7 +249,7 @@ class PlanTest {
                 false,
                 false);
 
-        try (Sandbox sandbox = StateCopy.ofDirectory(scratch, PointInLog.END, Map.of(), silent);
+        try (Sandbox sandbox = Plan.ofDirectory(scratch, PointInLog.END, Map.of(), silent);
                 Sandbox copy = StateCopy.ofServer(sandbox.queries())) {
             assertThat(sandbox.local().engine().level()).isEqualTo(RulesLevel.NEWEST);
             assertThat(sandbox.notes()).singleElement().asString().contains("level 1");
