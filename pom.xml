@@ -20,12 +20,19 @@
 
   <!-- From the bottom up: a module may use only those above it in this list. -->
   <modules>
-    <module>picocli</module>
     <module>codecs</module>
     <module>native</module>
+    <module>engine/model</module>
     <module>engine</module>
+    <module>server/fixtures</module>
     <module>client</module>
+    <module>engine/scenario</module>
     <module>server</module>
+    <module>server/common</module>
+    <module>server/api</module>
+    <module>tools/planner</module>
+    <module>server/console</module>
+    <module>tools/agent</module>
     <module>sim</module>
     <module>bench</module>
     <module>examples</module>
@@ -67,7 +74,6 @@
     <picocli.version>4.7.7</picocli.version>
     <pitest.version>1.30.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <progressbar.version>0.10.2</progressbar.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.20</slf4j.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
@@ -129,6 +135,46 @@
       <dependency>
         <groupId>io.stowage</groupId>
         <artifactId>stowage-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-scenario</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-planner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-agent</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -204,19 +250,14 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.stowage.thirdparty</groupId>
+        <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
-        <version>${project.version}</version>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.freva</groupId>
         <artifactId>ascii-table</artifactId>
         <version>${ascii-table.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>
@@ -405,11 +446,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

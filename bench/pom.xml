@@ -35,7 +35,7 @@
       <artifactId>jmh-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.stowage.thirdparty</groupId>
+      <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>

@@ -31,6 +31,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-model</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

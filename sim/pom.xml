@@ -11,13 +11,21 @@
 
   <artifactId>stowage-sim</artifactId>
   <name>Stowage sim</name>
-  <description>Scenario files and deterministic simulation.</description>
+  <description>Deterministic simulation.</description>
 
   <properties>
     <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-scenario</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-engine</artifactId>
@@ -29,10 +37,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>uk.co.real-logic</groupId>
-      <artifactId>sbe-tool</artifactId>
     </dependency>
   </dependencies>
 </project>

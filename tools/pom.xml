@@ -20,11 +20,30 @@
     <!-- Failsafe does not know skipTests: who skips the tests means those with real processes too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- true: neither tarball nor packages are built. -->
     <jdeb.version>1.15</jdeb.version>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-planner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-agent</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-server</artifactId>
@@ -42,16 +61,12 @@
       <artifactId>stowage-native</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.stowage.thirdparty</groupId>
+      <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.github.freva</groupId>
       <artifactId>ascii-table</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -62,17 +77,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>uk.co.real-logic</groupId>
-      <artifactId>sbe-tool</artifactId>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-html</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
@@ -96,6 +102,11 @@
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -111,24 +122,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <!-- What tests of real faults share with those of the other module. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${project.basedir}/../server/src/fixtures/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

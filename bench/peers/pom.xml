@@ -397,7 +397,7 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.stowage.thirdparty</groupId>
+      <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>

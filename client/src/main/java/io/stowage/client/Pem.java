@@ -106,7 +106,8 @@ final class Pem {
             }
             return blocks;
         } catch (final NoSuchFileException missing) {
-            throw new StowageException("there is no file " + file + "; docs/operating/tls.md says how to make certificates");
+            throw new StowageException(
+                    "there is no file " + file + "; docs/operating/tls.md says how to make certificates");
         } catch (final AccessDeniedException forbidden) {
             throw new StowageException(file + " may not be read by this user");
         } catch (final IOException unreadable) {

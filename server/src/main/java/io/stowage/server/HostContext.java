@@ -1,12 +1,12 @@
 package io.stowage.server;
 
-import io.stowage.server.door.ListenerSettings;
 import io.stowage.engine.Limits;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.HttpsSide;
+import io.stowage.server.door.ListenerSettings;
 import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalLayout;

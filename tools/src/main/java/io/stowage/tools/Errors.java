@@ -1,7 +1,8 @@
 package io.stowage.tools;
 
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
+import io.stowage.common.text.Text;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Terminal;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
 import picocli.CommandLine;

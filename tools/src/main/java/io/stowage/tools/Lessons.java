@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import io.stowage.engine.Engine;
 import io.stowage.server.StandaloneServer;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
@@ -33,7 +33,7 @@ final class Lessons {
 
     /** What 'alloc' needs once it asks. */
     private static final List<String> ALLOCATION =
-            List.of("io/stowage/tools/space/", "io/stowage/client/space/Reserve", "io/stowage/client/blocking/Alloc");
+            List.of("io/stowage/tools/alloc/", "io/stowage/client/space/Reserve", "io/stowage/client/blocking/Alloc");
 
     /** What a server needs once clients come, or as a member of a cluster. */
     private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");

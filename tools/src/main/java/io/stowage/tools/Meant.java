@@ -1,6 +1,6 @@
 package io.stowage.tools;
 
-import io.stowage.sim.scenario.NearestName;
+import io.stowage.scenario.NearestName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

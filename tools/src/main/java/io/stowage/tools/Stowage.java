@@ -1,7 +1,11 @@
 package io.stowage.tools;
 
-import io.stowage.tools.config.KeyCandidates;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.cli.Version;
+import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.settings.KeyCandidates;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.AutoComplete;
@@ -102,7 +106,6 @@ public final class Stowage implements Runnable, Invocation {
                 .setParameterExceptionHandler(errors)
                 .setExecutionExceptionHandler(errors);
     }
-
 
     @Override
     public Terminal terminal() {

@@ -1,8 +1,8 @@
 /**
- * The {@code stowage} command: its root, its version, and how errors are told.
+ * The {@code stowage} command: its root, the list of commands, and how errors are printed.
  *
- * <p>The packages below hold the commands by capability. {@code output} (tables, JSON, live listings) and {@code connect} (how to
- * reach a server) are what the commands share. Nothing in other modules may use this one.
+ * <p>Each package below is named after its command. {@code cli}, {@code settings} and {@code connect} hold what commands share. No other
+ * module may use this one.
  */
 @NullMarked
 package io.stowage.tools;

@@ -2,6 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

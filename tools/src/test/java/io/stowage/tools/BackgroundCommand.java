@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Terminal;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -3,6 +3,7 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
+import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

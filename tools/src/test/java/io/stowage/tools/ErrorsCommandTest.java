@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.ErrorRelay;
 import io.stowage.server.ServerErrorLog;
+import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.Test;

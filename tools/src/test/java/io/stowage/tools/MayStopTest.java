@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.StopRequest;
 import io.stowage.codecs.StopMode;
+import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,8 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
@@ -48,8 +49,8 @@ class MeantTest {
                 false,
                 false,
                 false));
-        final String hints =
-                String.join("\n", Meant.SENTENCES.values()) + Files.readString(Path.of("..", "docs", "reference", "health.md"));
+        final String hints = String.join("\n", Meant.SENTENCES.values())
+                + Files.readString(Path.of("..", "docs", "reference", "health.md"));
         final List<String> named = COMMAND.matcher(hints)
                 .results()
                 .map((MatchResult found) -> found.group(1))

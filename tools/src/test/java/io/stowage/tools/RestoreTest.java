@@ -3,9 +3,10 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.SecretsFile;
-import io.stowage.tools.config.Settings;
+import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

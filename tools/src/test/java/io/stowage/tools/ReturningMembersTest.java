@@ -2,12 +2,13 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.common.config.Settings;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
-import io.stowage.tools.config.Settings;
-import io.stowage.tools.serve.ServerSettings;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.settings.ServerSettings;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

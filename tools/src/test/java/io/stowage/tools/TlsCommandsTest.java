@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.common.config.Settings;
 import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.StandaloneServer;
-import io.stowage.tools.config.Settings;
-import io.stowage.tools.serve.ServerSettings;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -48,8 +49,8 @@ class TlsCommandsTest {
         data = scratch.toRealPath().resolve("data");
         elsewhere = Files.createDirectory(scratch.resolve("elsewhere"));
         Cli.run("init", "--dir", data.toString()).text();
-        final Matcher blocks =
-                Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(Path.of("../docs/operating/tls.md")));
+        final Matcher blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("../docs/operating/tls.md")));
         while (blocks.find()) {
             final Process shell = new ProcessBuilder(
                             "sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))

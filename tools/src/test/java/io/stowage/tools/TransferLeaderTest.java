@@ -2,13 +2,14 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.console.Console;
 import io.stowage.engine.Limits;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.tools.console.Console;
+import io.stowage.tools.cli.ExitCode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -3,7 +3,8 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.SystemLimits;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;

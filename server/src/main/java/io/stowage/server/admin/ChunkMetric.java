@@ -10,7 +10,8 @@ public enum ChunkMetric {
     /** Failed capacity. */
     FAILED("failed_bytes", "failed capacity, which is no part of the valid one", "tier"),
     /** Allocated space. */
-    ALLOCATED("allocated_bytes", "what is taken of the capacity, by the terms of docs/concepts/space.md", "tier", "term"),
+    ALLOCATED(
+            "allocated_bytes", "what is taken of the capacity, by the terms of docs/concepts/space.md", "tier", "term"),
     /** Nominal size of thin data. */
     THIN_NOMINAL("thin_nominal_bytes", "full size of all thin segments", "tier"),
     /** Segments. */

@@ -30,8 +30,9 @@ final class FrameSide {
         final DoorHost.ChunkWay way = host.chunks();
         this.host = host;
         this.handshakes = new FrameHandshakes(host, this);
-        this.chunks =
-                way == null ? null : new ChunkRows(way, host.context().config().limits().chunks());
+        this.chunks = way == null
+                ? null
+                : new ChunkRows(way, host.context().config().limits().chunks());
     }
 
     FrameConnection accept(final Caller caller) {

@@ -25,5 +25,6 @@ public interface ListenerSettings {
     int maxCommandBytes();
 
     /** {@return what serves the JSON API; null: the listener accepts frames only} */
-    @Nullable Function<DoorHost, HttpsSide> https();
+    @Nullable
+    Function<DoorHost, HttpsSide> https();
 }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 final class FaultyEngineLoader extends ClassLoader {
     private static final String ENGINE = "io.stowage.engine.";
     private static final String CLIENT = "io.stowage.client.";
+    private static final String SCENARIO = "io.stowage.scenario.";
     private static final String SIM = "io.stowage.sim.";
 
     private final String fault;
@@ -60,7 +61,10 @@ final class FaultyEngineLoader extends ClassLoader {
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            if (!name.startsWith(ENGINE) && !name.startsWith(CLIENT) && !name.startsWith(SIM)) {
+            if (!name.startsWith(ENGINE)
+                    && !name.startsWith(CLIENT)
+                    && !name.startsWith(SCENARIO)
+                    && !name.startsWith(SIM)) {
                 return super.loadClass(name, resolve);
             }
             final Class<?> loaded = findLoadedClass(name);

@@ -1,10 +1,10 @@
 package io.stowage.sim.shrink;
 
 import io.stowage.engine.Limits;
-import io.stowage.sim.log.LogEntry;
-import io.stowage.sim.scenario.EngineTarget;
-import io.stowage.sim.scenario.ScenarioRunner;
-import io.stowage.sim.scenario.ScenarioWriter;
+import io.stowage.scenario.EngineTarget;
+import io.stowage.scenario.ScenarioRunner;
+import io.stowage.scenario.ScenarioWriter;
+import io.stowage.scenario.log.LogEntry;
 import io.stowage.sim.simulation.LogCheck;
 import io.stowage.sim.simulation.SpaceDifference;
 import java.util.ArrayList;

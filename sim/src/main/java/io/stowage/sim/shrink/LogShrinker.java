@@ -1,7 +1,7 @@
 package io.stowage.sim.shrink;
 
-import io.stowage.sim.log.LogEntry;
-import io.stowage.sim.scenario.ScenarioWriter;
+import io.stowage.scenario.ScenarioWriter;
+import io.stowage.scenario.log.LogEntry;
 import io.stowage.sim.simulation.LogCheck;
 import java.util.ArrayList;
 import java.util.List;

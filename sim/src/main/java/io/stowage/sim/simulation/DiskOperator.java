@@ -5,7 +5,7 @@ import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.RegistrationWriter;
-import io.stowage.sim.scenario.ScenarioRunner;
+import io.stowage.scenario.ScenarioRunner;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;

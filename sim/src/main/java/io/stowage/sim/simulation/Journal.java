@@ -4,7 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.sim.log.LogEntry;
+import io.stowage.scenario.log.LogEntry;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

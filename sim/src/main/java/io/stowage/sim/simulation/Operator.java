@@ -1,8 +1,8 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.codecs.AdminState;
-import io.stowage.sim.scenario.ScenarioRunner;
-import io.stowage.sim.scenario.ScenarioTarget;
+import io.stowage.scenario.ScenarioRunner;
+import io.stowage.scenario.ScenarioTarget;
 import java.util.List;
 import java.util.Objects;
 import org.agrona.DirectBuffer;

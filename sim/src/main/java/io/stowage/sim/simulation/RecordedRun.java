@@ -1,6 +1,6 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.sim.log.LogEntry;
+import io.stowage.scenario.log.LogEntry;
 import java.util.List;
 
 /**

@@ -16,7 +16,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.sim.scenario.ScenarioTarget;
+import io.stowage.scenario.ScenarioTarget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

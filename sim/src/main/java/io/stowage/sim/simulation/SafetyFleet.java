@@ -7,7 +7,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.sim.scenario.ScenarioRunner;
+import io.stowage.scenario.ScenarioRunner;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.ArrayList;
 import java.util.List;

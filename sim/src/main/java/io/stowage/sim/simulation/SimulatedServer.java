@@ -23,7 +23,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.sim.log.LogEntry;
+import io.stowage.scenario.log.LogEntry;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

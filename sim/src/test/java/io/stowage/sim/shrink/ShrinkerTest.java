@@ -3,11 +3,11 @@ package io.stowage.sim.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Limits;
+import io.stowage.scenario.EngineTarget;
+import io.stowage.scenario.ScenarioRunner;
 import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.FaultyRun;
 import io.stowage.sim.mutation.MutationCheck;
-import io.stowage.sim.scenario.EngineTarget;
-import io.stowage.sim.scenario.ScenarioRunner;
 import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;

@@ -1,12 +1,13 @@
 package io.stowage.tools.agent;
 
-import io.stowage.tools.Logs;
-import io.stowage.tools.Invocation;
-import io.stowage.tools.config.Settings;
+import io.stowage.agent.NodeAgent;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ConnectOptions;
-import io.stowage.tools.connect.ServerConnection;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.serve.Running;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,5 +1,6 @@
 package io.stowage.tools.agent;
 
+import io.stowage.agent.NodeOverrides;
 import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -49,7 +50,7 @@ public final class AgentOptions {
     /** Made by picocli. */
     public AgentOptions() {}
 
-    NodeOverrides overrides() {
+    public NodeOverrides overrides() {
         final Map<Key, @Nullable String> values = new EnumMap<>(Key.class);
         values.put(Key.AGENT_CHUNKS, chunks == null ? null : chunks.toString());
         values.put(Key.AGENT_FIRST_PORT, firstPort == null ? null : firstPort.toString());

@@ -1,4 +1,4 @@
-/** A storage node's agent, and up, which is a server and an agent in one: measures file systems, keeps chunks alive. */
+/** {@code stowage agent}: runs the node agent of {@code io.stowage.agent}. */
 @NullMarked
 package io.stowage.tools.agent;
 

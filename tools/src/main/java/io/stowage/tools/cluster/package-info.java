@@ -1,4 +1,4 @@
-/** Looking at a cluster and changing it: status, nodes, chunks, extent managers, pools, topology, configuration. */
+/** {@code stowage cluster}: the members on this machine, their files and processes, backup and restore. */
 @NullMarked
 package io.stowage.tools.cluster;
 

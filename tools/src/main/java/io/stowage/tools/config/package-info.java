@@ -1,4 +1,4 @@
-/** The settings of the programs: one file, documented key by key, with environment and command line above it. */
+/** {@code stowage config}: show, describe and change settings. */
 @NullMarked
 package io.stowage.tools.config;
 

@@ -1,11 +1,12 @@
 package io.stowage.tools.connect;
 
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.NoAnswerException;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.UdpEndpoint;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.MarkFile;
-import io.stowage.tools.config.Settings;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

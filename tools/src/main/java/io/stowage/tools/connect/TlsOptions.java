@@ -1,9 +1,9 @@
 package io.stowage.tools.connect;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-/** How a command reaches a server: options, media driver, secret, session. Used by all commands that speak to one. */
+/** The options and base classes of commands that connect to a server. */
 @NullMarked
 package io.stowage.tools.connect;
 

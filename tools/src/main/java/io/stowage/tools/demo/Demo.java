@@ -1,16 +1,16 @@
 package io.stowage.tools.demo;
 
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
 import io.stowage.engine.Limits;
-import io.stowage.tools.ExitCode;
-import io.stowage.tools.Logs;
-import io.stowage.tools.Invocation;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.config.Settings;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.serve.AdminEndpoint;
-import io.stowage.tools.serve.Running;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.settings.AdminEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

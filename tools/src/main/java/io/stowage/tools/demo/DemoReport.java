@@ -1,7 +1,7 @@
 package io.stowage.tools.demo;
 
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Text;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

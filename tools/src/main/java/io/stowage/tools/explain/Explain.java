@@ -1,22 +1,27 @@
 package io.stowage.tools.explain;
 
-import io.stowage.tools.config.Settings;
 import io.stowage.codecs.ResultCode;
+import io.stowage.common.config.Settings;
+import io.stowage.common.explain.ExplanationJson;
+import io.stowage.common.explain.History;
+import io.stowage.common.explain.Reservation;
+import io.stowage.common.explain.Trial;
+import io.stowage.common.explain.WaysOut;
+import io.stowage.common.journal.JournalDirectory;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
 import io.stowage.engine.Limits;
 import io.stowage.engine.explain.Explanation;
-import io.stowage.tools.Invocation;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.journal.JournalDirectory;
-import io.stowage.tools.journal.PointInLog;
-import io.stowage.tools.output.Column;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Listing;
-import io.stowage.tools.output.Look;
-import io.stowage.tools.output.Page;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
-import io.stowage.tools.serve.ServerSettings;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.journal.source.PointInLog;
+import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.ServerSettings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +49,8 @@ public final class Explain implements Runnable {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Data directory of the server. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
+            description =
+                    "Data directory of the server. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
     private @Nullable Path told;
 
     @Option(

@@ -1,6 +1,11 @@
 package io.stowage.tools.explain;
 
 import io.stowage.codecs.ResultCode;
+import io.stowage.common.explain.PickWords;
+import io.stowage.common.explain.RefusalWords;
+import io.stowage.common.explain.WaysOut;
+import io.stowage.common.explain.Words;
+import io.stowage.common.text.Text;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
 import io.stowage.engine.explain.Explanation.Candidate;
@@ -10,9 +15,8 @@ import io.stowage.engine.explain.Explanation.Headroom;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Slots;
-import io.stowage.tools.output.Column;
-import io.stowage.tools.output.Table;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

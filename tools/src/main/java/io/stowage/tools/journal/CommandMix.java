@@ -1,11 +1,12 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.journal.CommandSchema;
+import io.stowage.common.text.Text;
 import io.stowage.server.journal.JournalDamagedException;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalLayout;
 import io.stowage.server.journal.JournalReader;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.Progress;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,10 +1,14 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.journal.CommandSchema;
+import io.stowage.common.text.Text;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalReader;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.journal.source.EntryPrinter;
+import io.stowage.tools.journal.source.JournalSource;
+import io.stowage.tools.journal.source.PointInLog;
 import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,6 +2,7 @@ package io.stowage.tools.journal;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
+import io.stowage.common.journal.CommandSchema;
 import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;

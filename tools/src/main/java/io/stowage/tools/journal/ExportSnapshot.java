@@ -1,11 +1,14 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Page;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.journal.source.JournalSource;
+import io.stowage.tools.journal.source.ReplayOptions;
+import io.stowage.tools.journal.source.ReplayedState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;

@@ -1,9 +1,9 @@
 package io.stowage.tools.journal;
 
-import io.stowage.tools.cluster.Group;
-import io.stowage.tools.diff.DiffJournal;
+import io.stowage.tools.cli.Group;
 import io.stowage.tools.explain.Explain;
-import io.stowage.tools.whatif.WhatIfJournal;
+import io.stowage.tools.journal.diff.DiffJournal;
+import io.stowage.tools.journal.whatif.WhatIfJournal;
 import picocli.CommandLine.Command;
 
 /** Tools over a journal. They only read, and work on the directory of a running server too. */

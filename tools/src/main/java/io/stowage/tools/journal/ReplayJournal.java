@@ -1,9 +1,12 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
 import io.stowage.engine.Engine;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Page;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.journal.source.JournalSource;
+import io.stowage.tools.journal.source.ReplayOptions;
+import io.stowage.tools.journal.source.ReplayedState;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -2,8 +2,9 @@ package io.stowage.tools.journal;
 
 import io.stowage.server.journal.JournalStat;
 import io.stowage.server.snapshot.SnapshotStore;
-import io.stowage.tools.output.OutputOptions;
-import io.stowage.tools.output.Progress;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.journal.source.JournalSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

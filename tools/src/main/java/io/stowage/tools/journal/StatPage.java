@@ -1,14 +1,14 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
 import io.stowage.server.journal.CycleStat;
 import io.stowage.server.journal.JournalStat;
 import io.stowage.server.snapshot.SnapshotFile;
-import io.stowage.tools.output.Column;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Look;
-import io.stowage.tools.output.Page;
-import io.stowage.tools.output.Table;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Table;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.stowage.tools.journal;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
 import io.stowage.engine.InvariantViolation;
 import io.stowage.engine.Limits;
@@ -7,12 +10,10 @@ import io.stowage.engine.ReplySink;
 import io.stowage.server.journal.JournalReader;
 import io.stowage.server.journal.JournalVerifier;
 import io.stowage.server.snapshot.SnapshotStore;
-import io.stowage.tools.ExitCode;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.journal.source.JournalSource;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.concurrent.Callable;

@@ -1,4 +1,4 @@
-/** Looking at a journal: integrity, figures, entries as JSON. Needs no server. */
+/** {@code stowage journal}: verify, summarise, dump and replay a journal. Needs no server. */
 @NullMarked
 package io.stowage.tools.journal;
 

@@ -1,29 +1,33 @@
 package io.stowage.tools.plan;
 
-import java.util.Map;
-import io.stowage.tools.serve.ServerSettings;
-import io.stowage.tools.journal.ReplayedState;
-import io.stowage.tools.journal.JournalDirectory;
-import io.stowage.tools.ToolException;
-import io.stowage.engine.Limits;
-import io.stowage.engine.Engine;
-import io.stowage.tools.inventory.HintOptions;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.tools.ExitCode;
-import io.stowage.tools.Invocation;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.journal.JournalDirectory;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.planner.InventoryLoader;
+import io.stowage.planner.Sandbox;
+import io.stowage.planner.StateCopy;
+import io.stowage.planner.Understood;
+import io.stowage.planner.WhatIfPage;
+import io.stowage.planner.inventory.Inventories;
+import io.stowage.planner.inventory.Inventory;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ConnectOptions;
-import io.stowage.tools.connect.ServerConnection;
-import io.stowage.tools.inventory.Inventories;
-import io.stowage.tools.inventory.Inventory;
-import io.stowage.tools.journal.PointInLog;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Page;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.journal.source.PointInLog;
+import io.stowage.tools.journal.source.ReplayedState;
+import io.stowage.tools.settings.ServerSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -116,12 +120,18 @@ public final class Plan implements Callable<Integer> {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
                 return answer(
                         sandbox,
-                        Understood.of("the journal of " + directory + " at " + time, sandbox, hints.hints().redundancy()));
+                        Understood.of(
+                                "the journal of " + directory + " at " + time,
+                                sandbox,
+                                hints.hints().redundancy()));
             }
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                return answer(sandbox, Understood.of(connection.serverName(), sandbox, hints.hints().redundancy()));
+                return answer(
+                        sandbox,
+                        Understood.of(
+                                connection.serverName(), sandbox, hints.hints().redundancy()));
             }
         }
     }
@@ -141,7 +151,6 @@ public final class Plan implements Callable<Integer> {
         terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
         return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
     }
-
 
     private void check() {
         final ParseResult told = spec.commandLine().getParseResult();
@@ -185,7 +194,7 @@ public final class Plan implements Callable<Integer> {
     }
 
     /** The state that the snapshots and the journal of a data directory have at a point, within its limits. */
-    static Sandbox ofDirectory(
+    public static Sandbox ofDirectory(
             final Path directory,
             final PointInLog point,
             final Map<String, String> overrides,

@@ -1,5 +1,6 @@
 package io.stowage.tools.plan;
 
+import io.stowage.planner.WhatIf;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +67,6 @@ public final class WhatIfOptions {
     WhatIf whatIf() {
         return new WhatIf(additions, drains, losses, growth, balances, speed);
     }
-
-
 
     /** Takes the words up to the next option or the path of a directory as one value, so that it needs no quotes. */
     public static final class Phrase implements IParameterConsumer {

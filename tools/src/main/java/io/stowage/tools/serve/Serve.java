@@ -1,16 +1,18 @@
 package io.stowage.tools.serve;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Logs;
-import io.stowage.tools.Invocation;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.cluster.ClusterSetting;
-import io.stowage.tools.config.Settings;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.settings.ClusterSetting;
+import io.stowage.tools.settings.ServerSettings;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

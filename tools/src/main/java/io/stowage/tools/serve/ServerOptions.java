@@ -1,9 +1,10 @@
 package io.stowage.tools.serve;
 
+import io.stowage.common.config.Settings;
 import io.stowage.server.config.Key;
-import io.stowage.tools.Invocation;
-import io.stowage.tools.config.DataDirectory;
-import io.stowage.tools.config.Settings;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.settings.DataDirectory;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-/** The server: serve, init, and what up and serve share. */
+/** {@code stowage serve}: runs a server or a member. */
 @NullMarked
 package io.stowage.tools.serve;
 

@@ -1,16 +1,16 @@
 package io.stowage.tools.sim;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
 import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.Finding;
 import io.stowage.sim.mutation.MutationCheck;
 import io.stowage.sim.mutation.MutationResult;
 import io.stowage.sim.mutation.MutationTable;
 import io.stowage.sim.shrink.Shrunk;
-import io.stowage.tools.ExitCode;
-import io.stowage.tools.ToolException;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Terminal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

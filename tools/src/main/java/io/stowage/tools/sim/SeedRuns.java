@@ -1,7 +1,7 @@
 package io.stowage.tools.sim;
 
+import io.stowage.common.text.ToolException;
 import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.tools.ToolException;
 import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -1,15 +1,15 @@
 package io.stowage.tools.sim;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
 import io.stowage.sim.shrink.Shrinker;
 import io.stowage.sim.shrink.Shrunk;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.tools.ExitCode;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Progress;
-import io.stowage.tools.output.Terminal;
-import io.stowage.tools.output.Text;
-import io.stowage.tools.serve.Running;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.cli.Terminal;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.stowage.tools.sim;
 
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
 import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.tools.output.Column;
-import io.stowage.tools.output.Json;
-import io.stowage.tools.output.Table;
-import io.stowage.tools.output.Text;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
 import io.stowage.tools.ServerProcess;
-import io.stowage.tools.Version;
+import io.stowage.tools.cli.Version;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.tools.Stowage;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Terminal;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;

@@ -12,7 +12,7 @@ import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.Program;
 import io.stowage.tools.ServerProcess;
 import io.stowage.tools.Stowage;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;

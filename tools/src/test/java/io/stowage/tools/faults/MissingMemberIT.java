@@ -3,7 +3,7 @@ package io.stowage.tools.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.tools.Cli;
-import io.stowage.tools.ExitCode;
+import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

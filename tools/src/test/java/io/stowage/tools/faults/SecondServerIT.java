@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
-import io.stowage.tools.ExitCode;
 import io.stowage.tools.ServerProcess;
+import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.stowage.tools.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.common.journal.CommandSchema;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

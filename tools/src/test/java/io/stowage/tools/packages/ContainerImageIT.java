@@ -2,7 +2,7 @@ package io.stowage.tools.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.tools.Version;
+import io.stowage.tools.cli.Version;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.stowage.tools.released;
 
 import io.stowage.tools.Stowage;
-import io.stowage.tools.cluster.Named;
-import io.stowage.tools.output.Terminal;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.Named;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;

@@ -1,9 +1,9 @@
 package io.stowage.tools.released;
 
 import io.stowage.engine.Limits;
-import io.stowage.sim.scenario.EngineTarget;
-import io.stowage.sim.scenario.ScenarioException;
-import io.stowage.sim.scenario.ScenarioRunner;
+import io.stowage.scenario.EngineTarget;
+import io.stowage.scenario.ScenarioException;
+import io.stowage.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

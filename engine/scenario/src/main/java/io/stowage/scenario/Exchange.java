@@ -1,0 +1,168 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RegisterChunkDecoder;
+import io.stowage.codecs.Role;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One line's way to the target and back: where its frame is encoded, whom it speaks for, how the reply is read. */
+final class Exchange {
+    static final String CLUSTER = "cluster";
+
+    static final String INCARNATION = "incarnation";
+    static final String EM = "em";
+    static final String CHUNK = "chunk";
+    static final String SESSION = "session";
+    static final String AFTER = "after";
+    static final String ROLE = "role";
+    static final String SENDER = "sender";
+    static final String CORRELATION_ID = "correlationId";
+
+    /** Fields that every command may have. */
+    static final Set<String> FIELDS =
+            Set.of("command", CLUSTER, SESSION, AFTER, ROLE, SENDER, CORRELATION_ID, INCARNATION);
+
+    private final FrameTarget target;
+    private final Memory memory = new Memory();
+    private final ReplyReader reader = new ReplyReader();
+    private final CommandHeaderEncoder header = new CommandHeaderEncoder();
+    private MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+    private OptionalLong session = OptionalLong.empty();
+    private long correlationId;
+    private boolean isAgain;
+
+    Exchange(final FrameTarget target) {
+        this.target = target;
+    }
+
+    Memory memory() {
+        return memory;
+    }
+
+    /** The target as a host, for what a running server does by itself. */
+    ScenarioHost host(final String what) {
+        if (target instanceof ScenarioHost host) {
+            return host;
+        }
+        throw new BadLine(what + " needs an engine in this process; leave out --connect");
+    }
+
+    /** Prepares for a command: whose session it comes over, what time passes before it, and whether it is the one before come again. */
+    void begin(final Fields fields, final boolean again) {
+        isAgain = again;
+        if (fields.has(CORRELATION_ID)) {
+            host("field '" + CORRELATION_ID + "'");
+        }
+        session = fields.has(SESSION) ? OptionalLong.of(fields.size(SESSION)) : OptionalLong.empty();
+        if (session.isPresent()) {
+            host("field '" + SESSION + "'");
+        }
+        if (fields.has(AFTER)) {
+            host("field '" + AFTER + "'")
+                    .pass(fields.number(AFTER, -ScenarioRunner.LONGEST_TICK_MS, ScenarioRunner.LONGEST_TICK_MS));
+        }
+    }
+
+    /** An empty buffer: nothing of an earlier frame can show through. */
+    MutableDirectBuffer newBuffer() {
+        buffer = new ExpandableArrayBuffer(1024);
+        return buffer;
+    }
+
+    /** Encodes a message of the schema, sends it and reads the reply. */
+    ObjectNode send(final SchemaMessage message, final Fields fields) {
+        final int length = write(message, fields);
+        address(message.templateId(), fields);
+        return reader.read(
+                session.isPresent()
+                        ? host(SESSION).exchange(session.getAsLong(), buffer, length)
+                        : target.exchange(buffer, length));
+    }
+
+    /** Encodes a message of the schema, but for the header of a command; returns the length of the frame. */
+    int write(final SchemaMessage message, final Fields fields) {
+        return FrameWriter.write(message, fields, newBuffer());
+    }
+
+    /** The extent manager that a line names, else the one that connected last. */
+    int em(final Fields fields) {
+        if (!fields.has(EM) && memory.lastEm() == 0) {
+            throw new BadLine("field 'em' is missing, and no extent manager has connected before");
+        }
+        return fields.uint32(EM, memory.lastEm());
+    }
+
+    /** Names the one for whom the line speaks. */
+    private void address(final int templateId, final Fields fields) {
+        final Role role = Sender.of(templateId).role();
+        switch (role) {
+            case EXTENT_MANAGER -> {
+                final int em = em(fields);
+                address(fields, role, em, memory.emIncarnation(em));
+            }
+            case CHUNK -> {
+                // Of a disk that is gone only the address is told.
+                final int chunk = templateId == DiskGoneDecoder.TEMPLATE_ID ? 0 : fields.uint32(CHUNK);
+                address(fields, role, chunk, memory.chunkIncarnation(chunk));
+            }
+            // A chunk that had an id asks for it as its sender.
+            default ->
+                address(fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
+        }
+    }
+
+    private void address(final Fields fields, final Role role, final int sender, final long incarnation) {
+        long clusterHigh = target.clusterHigh();
+        long clusterLow = target.clusterLow();
+        if (fields.has(CLUSTER)) {
+            final UUID cluster = uuid(fields);
+            clusterHigh = cluster.getMostSignificantBits();
+            clusterLow = cluster.getLeastSignificantBits();
+        }
+        correlationId += isAgain ? 0 : 1;
+        header.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
+                .clusterHigh(clusterHigh)
+                .clusterLow(clusterLow)
+                .correlationId(fields.signed(CORRELATION_ID, correlationId))
+                .incarnation(fields.signed(INCARNATION, incarnation))
+                .sender(fields.uint32(SENDER, sender))
+                .role(fields.has(ROLE) ? fields.oneOf(ROLE, Role.class) : role)
+                .putReserved((short) 0, (short) 0, (short) 0);
+    }
+
+    /** Appends what was encoded as an entry of the host that has no reply. */
+    ObjectNode append(final ScenarioHost host, final int length) {
+        host.append(buffer, length);
+        return done(host);
+    }
+
+    /** Appends what was encoded as an entry of the host and reads the reply. */
+    ObjectNode send(final ScenarioHost host, final int length) {
+        return reader.read(host.exchange(0, buffer, length));
+    }
+
+    /** What stands for a reply where there is none. */
+    static ObjectNode done(final ScenarioTarget target) {
+        return JsonNodeFactory.instance.objectNode().put("result", "OK").put("position", target.position());
+    }
+
+    UUID cluster(final Fields fields) {
+        return fields.has(CLUSTER) ? uuid(fields) : EngineTarget.CLUSTER_ID;
+    }
+
+    private static UUID uuid(final Fields fields) {
+        try {
+            return UUID.fromString(fields.text(CLUSTER));
+        } catch (final IllegalArgumentException notUuid) {
+            throw fields.wrong(CLUSTER, "a UUID", fields.required(CLUSTER));
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.Protocol;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The fields of one JSON object of a scenario, each read as the type of the schema: what does not fit is an error. */
+final class Fields {
+    private static final int MOST_TO_LIST = 10;
+    static final long UINT8_MAX = 254;
+    static final long UINT16_MAX = 65_534;
+    static final long UINT32_MAX = 0xFFFF_FFFEL;
+
+    private final JsonNode node;
+    private final String path;
+
+    private Fields(final JsonNode node, final String path) {
+        this.node = node;
+        this.path = path;
+    }
+
+    /**
+     * Wraps an object.
+     *
+     * @param path  of it within the line, with a dot behind; empty for the line itself.
+     * @param known names of all fields that it may have.
+     */
+    static Fields of(final JsonNode node, final String path, final Collection<String> known) {
+        if (!node.isObject()) {
+            final String name = path.isEmpty() ? "the line" : "'" + path.substring(0, path.length() - 1) + "'";
+            throw new BadLine(name + " must be a JSON object, found " + node);
+        }
+        for (final String name : node.propertyNames()) {
+            if (!known.contains(name)) {
+                throw new BadLine("unknown field '" + path + name + "'" + NearestName.hint(name, known));
+            }
+        }
+        return new Fields(node, path);
+    }
+
+    boolean has(final String name) {
+        return node.has(name);
+    }
+
+    String text(final String name) {
+        final JsonNode value = required(name);
+        if (!value.isString()) {
+            throw wrong(name, "a text", value);
+        }
+        return value.stringValue();
+    }
+
+    /** A text that fits the place which the schema has for it. */
+    String text(final String name, final int maxBytes) {
+        final String text = text(name);
+        if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
+            throw wrong(name, "a text of at most " + maxBytes + " bytes", required(name));
+        }
+        return text;
+    }
+
+    IpAddresses.Words ip(final String name) {
+        try {
+            return IpAddresses.parse(text(name));
+        } catch (final IllegalArgumentException notAnAddress) {
+            throw wrong(name, "an IP address", required(name));
+        }
+    }
+
+    boolean flag(final String name) {
+        final JsonNode value = required(name);
+        if (!value.isBoolean()) {
+            throw wrong(name, "true or false", value);
+        }
+        return value.booleanValue();
+    }
+
+    long number(final String name, final long minimum, final long maximum) {
+        return number(required(name), path + name, minimum, maximum);
+    }
+
+    long number(final String name, final long minimum, final long maximum, final long otherwise) {
+        return has(name) ? number(name, minimum, maximum) : otherwise;
+    }
+
+    /** An id, a count: 32 bits without sign. */
+    int uint32(final String name) {
+        return (int) number(name, 0, UINT32_MAX);
+    }
+
+    int uint32(final String name, final int otherwise) {
+        return has(name) ? uint32(name) : otherwise;
+    }
+
+    /** Bytes, or bits: never negative. */
+    long size(final String name) {
+        return number(name, 0, Long.MAX_VALUE);
+    }
+
+    long size(final String name, final long otherwise) {
+        return has(name) ? size(name) : otherwise;
+    }
+
+    long signed(final String name, final long otherwise) {
+        return number(name, Long.MIN_VALUE, Long.MAX_VALUE, otherwise);
+    }
+
+    <E extends Enum<E>> E oneOf(final String name, final Class<E> type) {
+        return Enum.valueOf(type, oneOf(name, namesOf(type)));
+    }
+
+    /** The name, which must be one of these. */
+    String oneOf(final String name, final Collection<String> known) {
+        final JsonNode value = required(name);
+        final String text = value.isString() ? value.stringValue() : "";
+        if (known.contains(text)) {
+            return text;
+        }
+        if (known.size() > MOST_TO_LIST && value.isString()) {
+            throw new BadLine("field '" + path + name + "' has the unknown value '" + BadLine.brief(text) + "'"
+                    + NearestName.hint(text, known));
+        }
+        throw wrong(name, "one of " + String.join(", ", known), value);
+    }
+
+    /** The same with another value of a field. */
+    Fields with(final String name, final long value) {
+        return new Fields(copy().put(name, value), path);
+    }
+
+    Fields with(final String name, final String value) {
+        return new Fields(copy().put(name, value), path);
+    }
+
+    Fields with(final String name, final List<Fields> objects) {
+        final ObjectNode copy = copy();
+        final ArrayNode array = copy.putArray(name);
+        objects.forEach(object -> array.add(object.node));
+        return new Fields(copy, path);
+    }
+
+    private ObjectNode copy() {
+        return JsonNodeFactory.instance.objectNode().setAll((ObjectNode) node);
+    }
+
+    /** Ids of chunks; none if the field is not there. */
+    int[] ids(final String name) {
+        final List<JsonNode> elements = elements(name);
+        final int[] ids = new int[elements.size()];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = (int) number(elements.get(i), path + name + "[" + i + "]", 0, UINT32_MAX);
+        }
+        return ids;
+    }
+
+    /** A set of small numbers, a bit for each. */
+    long bits(final String name) {
+        long bits = 0;
+        for (final JsonNode element : elements(name)) {
+            bits |= 1L << number(element, path + name, 0, Long.SIZE - 1);
+        }
+        return bits;
+    }
+
+    /** Objects of a list; none if the field is not there. */
+    List<Fields> objects(final String name, final Collection<String> known) {
+        final List<Fields> objects = new ArrayList<>();
+        for (final JsonNode element : elements(name)) {
+            objects.add(of(element, path + name + "[" + objects.size() + "].", known));
+        }
+        return objects;
+    }
+
+    Fields object(final String name, final Collection<String> known) {
+        return of(required(name), path + name + ".", known);
+    }
+
+    /** What stands there, whatever it is. */
+    JsonNode required(final String name) {
+        final JsonNode value = node.get(name);
+        if (value == null) {
+            throw new BadLine("field '" + path + name + "' is missing");
+        }
+        return value;
+    }
+
+    BadLine wrong(final String name, final String wanted, final Object found) {
+        return new BadLine("field '" + path + name + "' must be " + wanted + ", found " + found);
+    }
+
+    private List<JsonNode> elements(final String name) {
+        final List<JsonNode> elements = new ArrayList<>();
+        if (has(name)) {
+            final JsonNode value = required(name);
+            if (!value.isArray()) {
+                throw wrong(name, "a list", value);
+            }
+            if (value.size() > Protocol.MAX_GROUP_ENTRIES) {
+                throw wrong(name, "a list of at most " + Protocol.MAX_GROUP_ENTRIES + " entries", value.size());
+            }
+            value.forEach(elements::add);
+        }
+        return elements;
+    }
+
+    private static long number(final JsonNode value, final String name, final long minimum, final long maximum) {
+        final boolean isWhole = value.isIntegralNumber() && value.canConvertToLong();
+        if (!isWhole || value.longValue() < minimum || value.longValue() > maximum) {
+            throw new BadLine("field '" + name + "' must be a whole number from " + minimum + " to " + maximum
+                    + ", found " + value);
+        }
+        return value.longValue();
+    }
+
+    /** The names of the schema, without those that the code generator adds. */
+    static <E extends Enum<E>> List<String> namesOf(final Class<E> type) {
+        return Arrays.stream(type.getEnumConstants())
+                .map(Enum::name)
+                .filter(name -> !"SBE_UNKNOWN".equals(name) && !"NULL_VAL".equals(name))
+                .toList();
+    }
+}

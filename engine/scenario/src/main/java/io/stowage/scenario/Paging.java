@@ -1,0 +1,37 @@
+package io.stowage.scenario;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Listings that come in pages, as one. */
+final class Paging {
+    static final String AFTER = "after";
+    private static final String PAGE_SIZE = "pageSize";
+    private static final String NEXT = "next";
+    private static final String ROWS = "rows";
+
+    private Paging() {}
+
+    static ObjectNode all(final SchemaMessage query, final Fields fields, final Exchange exchange) {
+        final ObjectNode whole = page(query, fields, exchange, 0);
+        long next = takeNext(whole);
+        while (next != 0) {
+            final ObjectNode page = page(query, fields, exchange, next);
+            if (!ReplyReader.isOk(page)) {
+                return page;
+            }
+            next = takeNext(page);
+            ((ArrayNode) whole.get(ROWS)).addAll((ArrayNode) page.get(ROWS));
+        }
+        return whole;
+    }
+
+    private static ObjectNode page(
+            final SchemaMessage query, final Fields fields, final Exchange exchange, final long after) {
+        return exchange.send(query, fields.with(AFTER, after).with(PAGE_SIZE, 0));
+    }
+
+    private static long takeNext(final ObjectNode page) {
+        return page.has(NEXT) ? page.remove(NEXT).longValue() : 0;
+    }
+}

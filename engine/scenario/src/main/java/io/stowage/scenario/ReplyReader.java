@@ -1,0 +1,93 @@
+package io.stowage.scenario;
+
+import io.stowage.client.ResultText;
+import io.stowage.client.frame.FrameReader;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ResultCode;
+import java.util.HexFormat;
+import java.util.UUID;
+import org.agrona.DirectBuffer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Reply frames as JSON: {@code result} and {@code position} first, then what stands behind them, then the fields of the
+ * reply under their names in the schema.
+ */
+final class ReplyReader {
+    private static final String CLUSTER_HIGH = "clusterHigh";
+    private static final String HASH = "hash";
+    private static final String RESULT = "result";
+    private static final String SEGMENTS_PER_EXTENT = "segmentsPerExtent";
+
+    private final FrameReader frame = new FrameReader();
+    private final ReplyHeaderDecoder header = new ReplyHeaderDecoder();
+
+    ObjectNode read(final DirectBuffer buffer) {
+        if (!frame.wrap(buffer, 0, buffer.capacity())) {
+            throw new IllegalStateException("the reply is no frame of this schema");
+        }
+        final ObjectNode fields = JsonNodeFactory.instance.objectNode();
+        FrameText.putAll(SchemaMessage.of(frame.templateId()), buffer, fields);
+        header.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
+        final ObjectNode reply = begin(take(fields, "expected"), take(fields, "found"));
+        if (fields.has(CLUSTER_HIGH)) {
+            reply.put(Exchange.CLUSTER, new UUID(take(fields, CLUSTER_HIGH), take(fields, "clusterLow")).toString());
+        } else if (fields.has(HASH)) {
+            reply.put("stateHash", HexFormat.of().toHexDigits(take(fields, HASH)));
+        } else if (fields.has("items")) {
+            fields.get("items").forEach(item -> tellItem((ObjectNode) item));
+        }
+        return reply.setAll(fields);
+    }
+
+    static boolean isOk(final ObjectNode reply) {
+        return isOk(reply.get(RESULT));
+    }
+
+    private static boolean isOk(final JsonNode result) {
+        return ResultCode.OK.name().equals(result.stringValue());
+    }
+
+    /** The fields that every reply has. */
+    private ObjectNode begin(final long expected, final long found) {
+        final ResultCode result = header.result();
+        final Reason reason = header.reason();
+        final ObjectNode reply = JsonNodeFactory.instance.objectNode();
+        reply.put(RESULT, result.name()).put("position", header.position());
+        if (reason != Reason.NONE) {
+            reply.put("reason", reason.name()).put("expected", expected).put("found", found);
+        }
+        if (result != ResultCode.OK) {
+            reply.put("message", ResultText.of(result, reason, expected, found));
+        }
+        return reply;
+    }
+
+    /** Of a reservation: how chunks were sorted out matters where too few were left, and its places come extent by extent. */
+    private static void tellItem(final ObjectNode item) {
+        if (isOk(item.get(RESULT))) {
+            item.remove("funnel");
+        }
+        if (item.has(SEGMENTS_PER_EXTENT)) {
+            final long segmentsPerExtent = take(item, SEGMENTS_PER_EXTENT);
+            final JsonNode chunks = item.remove("chunks");
+            final ArrayNode locations = item.putArray("locations");
+            ArrayNode extent = locations;
+            for (int segment = 0; segment < chunks.size(); segment++) {
+                if (segment % segmentsPerExtent == 0) {
+                    extent = locations.addArray();
+                }
+                extent.add(chunks.get(segment));
+            }
+        }
+    }
+
+    private static long take(final ObjectNode fields, final String name) {
+        return fields.has(name) ? fields.remove(name).longValue() : 0;
+    }
+}

@@ -1,0 +1,141 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.RegisterChunkDecoder;
+import io.stowage.codecs.ReportSpaceRowsDecoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Templates;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A line that a client sends to a running server, as a request of its own. It is read and answered as in a scenario, with three differences:
+ * what steers a test is refused; nothing is remembered of earlier lines; and {@code after} asks for one page of a listing, as in the schema.
+ * What is wrong with it is told by a {@link ScenarioException}.
+ */
+public final class RequestLine {
+    private static final String COMMAND = "command";
+    private static final String FENCE = "fence";
+    private static final List<String> STEERING_LINES = List.of("tick", "restart", "verify", "expect", "comment");
+    private static final List<String> STEERING_FIELDS = List.of(Exchange.SESSION, Exchange.CORRELATION_ID);
+    private static final Map<String, SchemaMessage> MESSAGES = messages();
+
+    private final JsonNode json;
+    private final ScenarioCommand command;
+    private final SchemaMessage message;
+    private final Fields fields;
+
+    private RequestLine(final JsonNode json) {
+        if (!json.has(COMMAND)) {
+            for (final String kind : STEERING_LINES) {
+                refuseIf(json.has(kind), "'" + kind + "'");
+            }
+            throw new BadLine("a request is a JSON object with a 'command', as in {\"command\":\"status\"}");
+        }
+        this.json = json;
+        command = ScenarioRunner.commandOf(json);
+        final SchemaMessage sent = MESSAGES.get(command.name());
+        if (sent == null) {
+            throw new BadLine("'" + command.name() + "' is an entry that only the server itself writes");
+        }
+        message = sent;
+        fields = Fields.of(json, "", command.fields());
+        for (final String field : STEERING_FIELDS) {
+            refuseIf(fields.has(field), "field '" + field + "'");
+        }
+        refuseIf(fields.has(Paging.AFTER) && !message.body().has(Paging.AFTER), "field 'after'");
+        if (command.fields().contains(Exchange.EM) && !fields.has(Exchange.EM)) {
+            throw new BadLine("field 'em' is missing; each request names its extent manager");
+        }
+        if ("last".equals(json.path(FENCE).stringValue(""))) {
+            throw new BadLine("field 'fence' cannot be \"last\" in a request; return the fence of the last answer");
+        }
+    }
+
+    /** Reads a request, which may be spread over several lines of text. */
+    public static RequestLine parse(final String text) {
+        return checked(() -> new RequestLine(ScenarioRunner.parse(text)));
+    }
+
+    /** A request that is JSON already. */
+    public static RequestLine of(final ObjectNode json) {
+        return checked(() -> new RequestLine(json));
+    }
+
+    /** Of its message; of a whole report, that of the rows. */
+    public int templateId() {
+        return message.templateId();
+    }
+
+    /** The role that it claims, or else the one that its command is for. */
+    public Role role() {
+        return checked(() -> fields.has(Exchange.ROLE)
+                ? fields.oneOf(Exchange.ROLE, Role.class)
+                : Sender.of(templateId()).role());
+    }
+
+    /** The extent manager or chunk that it speaks for; 0: none. */
+    public int sender() {
+        final String name = switch (Sender.of(templateId())) {
+            case EXTENT_MANAGER -> Exchange.EM;
+            case CHUNK -> Exchange.CHUNK;
+            default -> templateId() == RegisterChunkDecoder.TEMPLATE_ID ? Exchange.CHUNK : Exchange.SENDER;
+        };
+        return checked(() -> fields.uint32(Exchange.SENDER, fields.uint32(name, 0)));
+    }
+
+    /** The space version that it names; 0: none. */
+    public long version() {
+        return checked(() -> fields.signed("version", 0));
+    }
+
+    /**
+     * Sends it and reads the reply.
+     *
+     * @param role to stand in its frames, unless it claims another.
+     */
+    public ObjectNode run(final Role role, final FrameTarget target) {
+        return checked(() -> {
+            final Fields sent = fields.has(Exchange.ROLE) ? fields : fields.with(Exchange.ROLE, role.name());
+            final Exchange exchange = new Exchange(target);
+            // A page of the space is of all chunks, unless the line names one.
+            return sent.has(Paging.AFTER)
+                    ? exchange.send(message, sent.has(Exchange.CHUNK) ? sent : sent.with(Exchange.CHUNK, 0))
+                    : command.step().run(sent, exchange);
+        });
+    }
+
+    /** Without the blanks and line ends that it came with. */
+    @Override
+    public String toString() {
+        return json.toString();
+    }
+
+    private static void refuseIf(final boolean isThere, final String what) {
+        if (isThere) {
+            throw new BadLine(what + " steers a scenario; a running server takes commands and queries only");
+        }
+    }
+
+    private static <T> T checked(final Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (final BadLine wrong) {
+            throw new ScenarioException(wrong.text());
+        }
+    }
+
+    private static Map<String, SchemaMessage> messages() {
+        final Map<String, SchemaMessage> messages = new HashMap<>();
+        for (final SchemaMessage message : SchemaMessage.all().values()) {
+            if (Templates.isCommand(message.templateId()) || Templates.isQuery(message.templateId())) {
+                messages.put(ScenarioCommand.nameOf(message), message);
+            }
+        }
+        messages.put("reportSpace", SchemaMessage.of(ReportSpaceRowsDecoder.TEMPLATE_ID));
+        return Map.copyOf(messages);
+    }
+}

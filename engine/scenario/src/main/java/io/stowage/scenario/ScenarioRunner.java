@@ -1,0 +1,230 @@
+package io.stowage.scenario;
+
+import io.stowage.engine.InvariantViolation;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Runs a scenario line by line: one JSON reply a line, written and flushed before the next line is read.
+ *
+ * <p>A line is one of {@code {"command":...}}, {@code {"tick":ms}}, {@code {"restart":"log"}}, {@code {"verify":"sums"}},
+ * {@code {"expect":{...}}} and {@code {"comment":"..."}}; empty lines are skipped. The first line that cannot be run, or whose expectation does not hold, ends the run with a
+ * {@link ScenarioException}. Not thread-safe.
+ */
+public final class ScenarioRunner {
+    static final long DEFAULT_STEP_MS = 1_000;
+    static final long LONGEST_TICK_MS = 366L * 86_400_000;
+
+    /** As many as the longest tick has at the usual step. */
+    private static final long MAX_TICKS = LONGEST_TICK_MS / DEFAULT_STEP_MS;
+
+    /** An expectation is as deep as a reply, and no line is deeper than ten. */
+    private static final int MAX_DEPTH = 32;
+
+    /** Names and values of a line. Those of 16,384 items, the most that a list may have, are half as many. */
+    private static final long MAX_TOKENS = 1_000_000;
+
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .maxTokenCount(MAX_TOKENS)
+                            .build())
+                    .build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+    private static final Map<String, ScenarioCommand> COMMANDS = ScenarioCommand.all();
+
+    /** Said twice in a row, one of these is a message that came twice. */
+    private static final Set<String> DELTAS = Set.of("spaceDelta", "updateProvision", "removeExtents");
+
+    private final ScenarioTarget target;
+    private final Exchange exchange;
+    private @Nullable ObjectNode lastReply;
+    private String lastText = "";
+    private boolean isAgain;
+    private int line;
+
+    /**
+     * A runner that has run nothing yet.
+     *
+     * @param target that answers; stays open.
+     */
+    public ScenarioRunner(final ScenarioTarget target) {
+        this.target = target;
+        exchange = new Exchange(target);
+    }
+
+    /** Every command that a line may give: by name, the fields that it may have. */
+    public static Map<String, Set<String>> fieldsByCommand() {
+        final Map<String, Set<String>> fields = new TreeMap<>();
+        COMMANDS.forEach((name, command) -> fields.put(name, command.fields()));
+        return fields;
+    }
+
+    /**
+     * Runs all lines.
+     *
+     * @param replies to write to; flushed after every line.
+     * @return lines that were read, empty ones included.
+     * @throws IOException       if reading or writing fails.
+     * @throws ScenarioException at the first line that is wrong or whose expectation does not hold.
+     */
+    public int run(final Reader scenario, final Writer replies) throws IOException {
+        final Lines lines = new Lines(scenario);
+        for (String text = next(lines); text != null; text = next(lines)) {
+            final String reply = runLine(text);
+            if (!reply.isEmpty()) {
+                replies.write(reply);
+                replies.write('\n');
+                replies.flush();
+            }
+        }
+        return line;
+    }
+
+    private @Nullable String next(final Lines lines) throws IOException {
+        try {
+            return lines.next();
+        } catch (final BadLine tooLong) {
+            throw new ScenarioException(line + 1, tooLong.text());
+        }
+    }
+
+    /**
+     * Runs the next line.
+     *
+     * @return its reply, without a line feed; empty for an empty line.
+     * @throws ScenarioException if the line is wrong or its expectation does not hold.
+     */
+    public String runLine(final String text) {
+        line++;
+        if (text.isBlank()) {
+            return "";
+        }
+        isAgain = text.equals(lastText);
+        lastText = text;
+        try {
+            return JSON.writeValueAsString(apply(parse(text)));
+        } catch (final BadLine wrong) {
+            throw new ScenarioException(line, wrong.text());
+        } catch (final InvariantViolation broken) {
+            throw new ScenarioException(line, "the engine found itself wrong: " + broken.getMessage());
+        }
+    }
+
+    static JsonNode parse(final String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (final StreamConstraintsException tooMuch) {
+            throw new BadLine("more than a line may have: " + MAX_DEPTH + " levels of brackets, " + MAX_TOKENS
+                    + " names and values, numbers of 1,000 digits");
+        } catch (final JacksonException notJson) {
+            final String why = notJson.getOriginalMessage().lines().findFirst().orElse("");
+            final TokenStreamLocation place = notJson.getLocation();
+            // The body of a request may have several lines.
+            throw new BadLine("not JSON at " + (place.getLineNr() > 1 ? "line " + place.getLineNr() + ", " : "")
+                    + "column " + place.getColumnNr() + ": " + why);
+        }
+    }
+
+    private ObjectNode apply(final JsonNode json) {
+        if (!json.isObject()) {
+            throw new BadLine("a line must be a JSON object, found " + json);
+        }
+        if (json.has("command")) {
+            lastReply = command(json);
+            return lastReply;
+        }
+        if (json.has("tick")) {
+            lastReply = tick(Fields.of(json, "", Set.of("tick", "step")));
+            return lastReply;
+        }
+        if (json.has("restart")) {
+            lastReply = restart(Fields.of(json, "", Set.of("restart")));
+            return lastReply;
+        }
+        if (json.has("verify")) {
+            lastReply = verify(Fields.of(json, "", Set.of("verify")));
+            return lastReply;
+        }
+        if (json.has("expect")) {
+            final Fields fields = Fields.of(json, "", Set.of("expect"));
+            new Expectation(fields.required("expect")).check(lastReply, exchange);
+            return JsonNodeFactory.instance.objectNode().put("expect", "ok");
+        }
+        if (json.has("comment")) {
+            final Fields fields = Fields.of(json, "", Set.of("comment"));
+            return JsonNodeFactory.instance.objectNode().put("comment", fields.text("comment"));
+        }
+        throw new BadLine("a line needs 'command', 'tick', 'restart', 'verify', 'expect' or 'comment', found " + json);
+    }
+
+    /** The command that a line names. */
+    static ScenarioCommand commandOf(final JsonNode json) {
+        final JsonNode name = json.get("command");
+        final ScenarioCommand command = name.isString() ? COMMANDS.get(name.stringValue()) : null;
+        if (command == null) {
+            final String text = name.isString() ? "'" + name.stringValue() + "'" : name.toString();
+            throw new BadLine("unknown command " + text
+                    + (name.isString() ? NearestName.hint(name.stringValue(), COMMANDS.keySet()) : ""));
+        }
+        return command;
+    }
+
+    private ObjectNode command(final JsonNode json) {
+        final ScenarioCommand command = commandOf(json);
+        final Fields fields = Fields.of(json, "", command.fields());
+        exchange.begin(fields, isAgain && DELTAS.contains(command.name()));
+        return command.step().run(fields, exchange);
+    }
+
+    /** Time passes as a server lets it pass, tick by tick; a longer step is a pause of the server. */
+    private ObjectNode tick(final Fields fields) {
+        final long millis = fields.number("tick", 0, LONGEST_TICK_MS);
+        final long stepMs = fields.number("step", 1, LONGEST_TICK_MS, DEFAULT_STEP_MS);
+        if (millis / stepMs > MAX_TICKS) {
+            throw new BadLine("field 'tick' means " + millis / stepMs + " ticks, and a line may have " + MAX_TICKS
+                    + "; take a longer 'step'");
+        }
+        target.tick(millis, stepMs);
+        return Exchange.done(target).put("time", target.timestampMs());
+    }
+
+    /** The process ends and starts again; the same log must give the same state. */
+    private ObjectNode restart(final Fields fields) {
+        final String from = fields.text("restart");
+        if (!from.equals("log") && !from.equals("snapshot")) {
+            throw fields.wrong("restart", "\"log\" or \"snapshot\"", fields.required("restart"));
+        }
+        final String fault = exchange.host("'restart'").restart(from.equals("snapshot"));
+        if (!fault.isEmpty()) {
+            throw new BadLine("not the same after a restart from the " + from + ": " + fault);
+        }
+        return Exchange.done(target);
+    }
+
+    private ObjectNode verify(final Fields fields) {
+        if (!"sums".equals(fields.text("verify"))) {
+            throw fields.wrong("verify", "\"sums\"", fields.required("verify"));
+        }
+        exchange.host("'verify'").verify();
+        return Exchange.done(target);
+    }
+}

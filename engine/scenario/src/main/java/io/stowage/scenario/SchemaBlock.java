@@ -1,0 +1,60 @@
+package io.stowage.scenario;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import uk.co.real_logic.sbe.ir.Signal;
+import uk.co.real_logic.sbe.ir.Token;
+
+/**
+ * The fields of a message, or of an entry of a group, and the groups behind them.
+ *
+ * @param name       of the message or group.
+ * @param length     of the fields, bytes.
+ * @param isRequired whether a line must have the group.
+ * @param fields     without the header of a message, in the order of JSON.
+ * @param groups     in the order of the frame.
+ */
+record SchemaBlock(String name, int length, boolean isRequired, List<SchemaField> fields, List<SchemaBlock> groups) {
+    private static final Set<String> HEADERS = Set.of("CommandHeader", "ReplyHeader");
+
+    /**
+     * Reads what the schema says.
+     *
+     * @param tokens from its first one to its last.
+     */
+    static SchemaBlock of(final String path, final List<Token> tokens) {
+        final Token block = tokens.getFirst();
+        final List<SchemaField> fields = new ArrayList<>();
+        final List<SchemaBlock> groups = new ArrayList<>();
+        int i = block.signal() == Signal.BEGIN_GROUP ? 1 + tokens.get(1).componentTokenCount() : 1;
+        while (i < tokens.size() - 1) {
+            final Token token = tokens.get(i);
+            final int end = i + token.componentTokenCount();
+            if (token.signal() == Signal.BEGIN_GROUP) {
+                groups.add(of(path + "." + token.name(), tokens.subList(i, end)));
+            } else if (token.signal() == Signal.BEGIN_FIELD
+                    && !HEADERS.contains(tokens.get(i + 1).name())) {
+                fields.add(SchemaField.of(path, token.name(), tokens.subList(i + 1, end - 1)));
+            }
+            i = end;
+        }
+        fields.sort(Comparator.comparingInt(field -> Shorthand.rank(field.name())));
+        return new SchemaBlock(
+                block.name(),
+                block.encodedLength(),
+                Shorthand.isRequired(path, block.name()),
+                List.copyOf(fields),
+                List.copyOf(groups));
+    }
+
+    /** Entries of one field each are a plain list in JSON. */
+    boolean isPlainList() {
+        return fields.size() == 1 && groups.isEmpty();
+    }
+
+    boolean has(final String field) {
+        return fields.stream().anyMatch(each -> each.name().equals(field));
+    }
+}

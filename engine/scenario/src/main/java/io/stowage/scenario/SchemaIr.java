@@ -1,0 +1,26 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.MessageHeaderDecoder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import uk.co.real_logic.sbe.ir.Ir;
+import uk.co.real_logic.sbe.ir.IrDecoder;
+
+/** The schema's own description of its messages, for whatever shows or reads them by name. */
+public final class SchemaIr {
+    private static final String SCHEMA = "/io/stowage/codecs/stowage-schema.sbeir";
+
+    private SchemaIr() {}
+
+    /** Reads the schema that is a part of this program. */
+    public static Ir read() {
+        try (InputStream in = Objects.requireNonNull(MessageHeaderDecoder.class.getResourceAsStream(SCHEMA));
+                IrDecoder decoder = new IrDecoder(ByteBuffer.wrap(in.readAllBytes()))) {
+            return decoder.decode();
+        } catch (final IOException e) {
+            throw new IllegalStateException("the schema in this program cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.SetLicenceDecoder;
+import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.wire.Templates;
+
+/** For whom a line speaks that does not say so. */
+enum Sender {
+    OPERATOR(Role.OPERATOR),
+    EXTENT_MANAGER(Role.EXTENT_MANAGER),
+    CHUNK(Role.CHUNK),
+    SERVICE_MANAGER(Role.SERVICE_MANAGER);
+
+    private final Role role;
+
+    Sender(final Role role) {
+        this.role = role;
+    }
+
+    Role role() {
+        return role;
+    }
+
+    /** Who sends a message. */
+    static Sender of(final int templateId) {
+        return switch (templateId) {
+            case KeepAliveDecoder.TEMPLATE_ID, DiskGoneDecoder.TEMPLATE_ID -> CHUNK;
+            case SetLicenceDecoder.TEMPLATE_ID, SetMemberListDecoder.TEMPLATE_ID -> SERVICE_MANAGER;
+            default -> Templates.isOfExtentManagers(templateId) ? EXTENT_MANAGER : OPERATOR;
+        };
+    }
+}

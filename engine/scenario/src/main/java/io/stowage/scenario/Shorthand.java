@@ -1,0 +1,206 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Tier;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Where lines and replies say it in another way than the schema: what may be left out, {@code "ec":"4+2"}, the tiers of a keepalive, and sets of widths. */
+final class Shorthand {
+    private static final String EC = "ec";
+    private static final String EC_DATA = "ecData";
+    private static final String EC_PARITY = "ecParity";
+    private static final String REPLICAS = "replicas";
+
+    /** Of the extents that a report is about: a set of bits in the schema, a list in a line. */
+    static final String WIDTHS = "widths";
+
+    private static final String TIER = "tier";
+    private static final String THIN_USED = "thinUsed";
+    private static final List<String> PRIORITIES = Fields.namesOf(Priority.class);
+
+    /**
+     * What a line must say: by name, or by name within its message. All else may be left out, so that lines which were written before
+     * a field was added stay good.
+     */
+    private static final Set<String> REQUIRED = Set.of(
+            "chunk",
+            "node",
+            "em",
+            "member",
+            "key",
+            "value",
+            "kind",
+            TIER,
+            "provision",
+            "version",
+            "on",
+            "ip",
+            "dataIp",
+            "port",
+            "replace",
+            REPLICAS,
+            "source",
+            "destination",
+            "generation",
+            "seed",
+            "sessionId",
+            "startMinute",
+            "endMinute",
+            "rowCount",
+            "total",
+            "fence",
+            "items",
+            "rows",
+            "members",
+            "ems",
+            "tiers",
+            "chunks",
+            "CreatePool.name",
+            "RemovePool.pool",
+            "MoveChunk.pool",
+            "HoldCapability.capabilities",
+            "LeaseOwnerQuery.segments",
+            "EmHeartbeat.unusable.bytes",
+            "FreeForAllocation.segmentBytes",
+            "FreeForReposition.segmentBytes",
+            "UpdateProvision.rows.bytes",
+            "UpdateProvision.rows.segments",
+            "RemoveExtents.rows.bytes",
+            "RemoveExtents.rows.segments");
+
+    /** Counts that nobody means to be zero. */
+    private static final Set<String> ONE_IF_LEFT_OUT = Set.of("extents", "firstNewChunk");
+
+    /** What an object is about stands first. */
+    private static final List<String> FIRST = List.of(
+            "result",
+            "chunk",
+            "source",
+            "destination",
+            "node",
+            "domain",
+            "em",
+            "member",
+            "key",
+            "dataIp",
+            "ip",
+            "port",
+            "pool",
+            "name",
+            "version",
+            "kind",
+            "purpose",
+            TIER,
+            "provision",
+            "priority",
+            REPLICAS,
+            "segments",
+            "bytes");
+
+    private Shorthand() {}
+
+    static boolean isRequired(final String path, final String name) {
+        return REQUIRED.contains(name) || REQUIRED.contains(path);
+    }
+
+    static long otherwise(final String name) {
+        return ONE_IF_LEFT_OUT.contains(name) ? 1 : 0;
+    }
+
+    /** Where a field stands among the others of its object. */
+    static int rank(final String name) {
+        final int place = FIRST.indexOf(name);
+        return place < 0 ? FIRST.size() : place;
+    }
+
+    /** The names that an object may have. */
+    static Set<String> names(final SchemaBlock block) {
+        final Set<String> names = new TreeSet<>();
+        block.fields().forEach(field -> names.add(field.name()));
+        block.groups().forEach(group -> names.add(group.name()));
+        if (names.remove(EC_DATA) && names.remove(EC_PARITY)) {
+            names.add(EC);
+        }
+        return names;
+    }
+
+    /** An object with the fields of the schema. */
+    static Fields expand(final Fields given) {
+        final Fields fields = given.has(WIDTHS) ? given.with(WIDTHS, given.bits(WIDTHS)) : given;
+        if (!fields.has(EC)) {
+            return fields;
+        }
+        final Resiliency resiliency = Resiliency.of(fields);
+        return fields.with(REPLICAS, 0).with(EC_DATA, resiliency.ecData()).with(EC_PARITY, resiliency.ecParity());
+    }
+
+    /** The tiers of a keepalive as rows: a line has them by name. */
+    static List<Fields> tiers(final Fields keepAlive, final SchemaBlock group) {
+        final List<Fields> rows = new ArrayList<>();
+        final List<String> names = Fields.namesOf(Tier.class);
+        keepAlive.required(group.name());
+        final Fields tiers = keepAlive.object(group.name(), names);
+        for (final String name : names) {
+            if (tiers.has(name)) {
+                Fields row = tiers.object(name, Set.of("total", "failed", THIN_USED));
+                if (row.has(THIN_USED)) {
+                    final Fields used = row.object(THIN_USED, PRIORITIES);
+                    for (final String priority : PRIORITIES) {
+                        row = row.with(thinUsed(priority), used.size(priority, 0));
+                    }
+                }
+                rows.add(row.with(TIER, name));
+            }
+        }
+        return rows;
+    }
+
+    /** Says the fields of the schema in the way of a line. */
+    static void shorten(final ObjectNode object) {
+        if (object.has(EC_DATA) || object.has(EC_PARITY)) {
+            final long data = take(object, EC_DATA);
+            object.put(EC, data + "+" + take(object, EC_PARITY));
+            object.remove(REPLICAS);
+        }
+        if (object.has(WIDTHS)) {
+            final BitSet widths = BitSet.valueOf(new long[] {take(object, WIDTHS)});
+            widths.stream().forEach(object.putArray(WIDTHS)::add);
+        }
+    }
+
+    static ObjectNode tiers(final ArrayNode rows) {
+        final ObjectNode tiers = JsonNodeFactory.instance.objectNode();
+        for (final JsonNode each : rows) {
+            final ObjectNode row = (ObjectNode) each;
+            final ObjectNode used = JsonNodeFactory.instance.objectNode();
+            for (final String priority : PRIORITIES) {
+                if (row.has(thinUsed(priority))) {
+                    used.set(priority, row.remove(thinUsed(priority)));
+                }
+            }
+            if (!used.isEmpty()) {
+                row.set(THIN_USED, used);
+            }
+            tiers.set(row.remove(TIER).stringValue(), row);
+        }
+        return tiers;
+    }
+
+    /** NORMAL: thinUsedNormal. */
+    private static String thinUsed(final String priority) {
+        return THIN_USED + priority.charAt(0) + priority.substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    private static long take(final ObjectNode object, final String name) {
+        return object.has(name) ? object.remove(name).longValue() : 0;
+    }
+}

@@ -1,0 +1,101 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.codecs.CommandHeaderDecoder;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.ConnectEmEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Templates;
+import io.stowage.scenario.FrameTarget;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/** The frames of one request in a session. Its caller knows nothing of sessions, so what a new one needs is done here. */
+final class Conversation implements FrameTarget {
+    private static final int HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    private final KeptSession session;
+    private final Speaker speaker;
+    private final int maxListingBytes;
+    private long correlationId;
+    private long listingBytes;
+
+    /** The first frame gets the correlation id, and each further one the next. */
+    Conversation(
+            final KeptSession session, final Speaker speaker, final long correlationId, final int maxListingBytes) {
+        this.session = session;
+        this.speaker = speaker;
+        this.correlationId = correlationId;
+        this.maxListingBytes = maxListingBytes;
+    }
+
+    @Override
+    public DirectBuffer exchange(final MutableDirectBuffer frame, final int length) {
+        final int templateId = new MessageHeaderDecoder().wrap(frame, 0).templateId();
+        if (listingBytes > maxListingBytes) {
+            throw Refused.malformed(
+                    HttpResponseStatus.UNPROCESSABLE_ENTITY,
+                    "the listing is too long for one answer; ask for pages: with 'after' 0, then with the 'next' of"
+                            + " each page until that is 0");
+        }
+        if (speaker.role() == Role.EXTENT_MANAGER) {
+            new CommandHeaderEncoder().wrap(frame, HEADER_OFFSET).sender(speaker.sender());
+        }
+        final long id = correlationId++;
+        DirectBuffer reply = session.call(frame, length, id);
+        if (headerOf(reply).result() == ResultCode.UNKNOWN_EM
+                && Templates.isOfExtentManagers(templateId)
+                && reconnects(new CommandHeaderDecoder().wrap(frame, HEADER_OFFSET))) {
+            reply = session.call(frame, length, id);
+        }
+        if (headerOf(reply).reason() == Reason.SESSION_SUPERSEDED) {
+            // It is of no use any more, not even to connect again.
+            session.close();
+        }
+        listingBytes += Templates.isQuery(templateId) ? reply.capacity() : 0;
+        return reply;
+    }
+
+    /** What the door itself has to know. */
+    BlockingQueries queries() {
+        return BlockingQueries.over((frame, length) -> {
+            new CommandHeaderEncoder()
+                    .wrap(frame, HEADER_OFFSET)
+                    .role(speaker.role())
+                    .sender(speaker.sender());
+            return session.call(frame, length, correlationId++);
+        });
+    }
+
+    /**
+     * The engine wants an extent manager to connect in each new session, as the SDK does. That is done here for one that is known in this very
+     * incarnation, with the capabilities that it told. Any other has to connect by itself.
+     */
+    private boolean reconnects(final CommandHeaderDecoder refused) {
+        final int em = (int) refused.sender();
+        final long incarnation = refused.incarnation();
+        if (refused.role() != Role.EXTENT_MANAGER
+                || queries().ems().stream().noneMatch(row -> row.em() == em && row.incarnation() == incarnation)) {
+            return false;
+        }
+        final MutableDirectBuffer frame = new ExpandableArrayBuffer();
+        final ConnectEmEncoder connect = new ConnectEmEncoder()
+                .wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder())
+                .capabilities(queries().emCapabilities().getOrDefault(em, 0L));
+        connect.header().role(Role.EXTENT_MANAGER).sender(em).incarnation(incarnation);
+        return headerOf(session.call(frame, HEADER_OFFSET + connect.encodedLength(), correlationId++))
+                        .result()
+                == ResultCode.OK;
+    }
+
+    private static ReplyHeaderDecoder headerOf(final DirectBuffer reply) {
+        return new ReplyHeaderDecoder().wrap(reply, HEADER_OFFSET);
+    }
+}

@@ -1,0 +1,95 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.server.session.ClientClaim;
+import io.stowage.server.session.Refusal;
+import io.stowage.server.session.Refusals;
+import io.stowage.server.session.Secrets;
+import java.net.InetAddress;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Which roles a request has proved. Each request is asked anew, so a secret that was withdrawn ends at once. */
+final class Credentials {
+    /** The mightiest first. Members do not speak here. */
+    private static final List<Role> ROLES =
+            List.of(Role.OPERATOR, Role.EXTENT_MANAGER, Role.SERVICE_MANAGER, Role.CHUNK);
+
+    /** The secret, or its whole line in the file. */
+    private static final Pattern BEARER = Pattern.compile("(?i)bearer +(?:[a-z_]+ *= *)?([0-9a-f]+)");
+
+    /** A secret that is wrong tells nothing of its role. */
+    private static final ClientClaim NOBODY = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
+
+    private static final String HOW =
+            "send 'Authorization: Bearer SECRET', with the secret as it stands in your role's secrets file";
+
+    private final Supplier<Secrets> secrets;
+    private final Refusals refusals;
+
+    Credentials(final Supplier<Secrets> secrets, final Refusals refusals) {
+        this.secrets = secrets;
+        this.refusals = refusals;
+    }
+
+    /** At least one, in the order of {@link #ROLES}. A secret counts before a certificate. */
+    List<Role> rolesOf(final HttpHeaders headers, final InetAddress address, final Set<Role> certified) {
+        // A browser would lend any page its place on this machine, or its certificate.
+        if (headers.contains(HttpHeaderNames.ORIGIN)) {
+            throw new Refused(
+                    HttpResponseStatus.FORBIDDEN,
+                    ResultCode.NOT_AUTHORISED,
+                    "the request has an Origin header, and web pages may not use this door");
+        }
+        final Secrets known = secrets.get();
+        final String told = headers.get(HttpHeaderNames.AUTHORIZATION);
+        final List<Role> roles;
+        if (known.isEmpty() && address.isLoopbackAddress()) {
+            roles = ROLES;
+        } else if (known.isEmpty() || told == null) {
+            roles = ROLES.stream().filter(certified::contains).toList();
+        } else {
+            final byte[] secret = secretIn(told);
+            roles = ROLES.stream().filter(role -> isOf(role, secret, known)).toList();
+        }
+        if (roles.isEmpty()) {
+            throw refuse(address, known.isEmpty(), told != null);
+        }
+        refusals.note(NOBODY, address.getHostAddress(), null);
+        return roles;
+    }
+
+    private Refused refuse(final InetAddress address, final boolean hasNoSecrets, final boolean wasTold) {
+        final String why = hasNoSecrets
+                ? "without secrets the server accepts only its own machine; run 'stowage init --add-secrets'"
+                : (wasTold ? "the server knows no such secret; " : "the request has no secret; ") + HOW;
+        final Reason reason = hasNoSecrets ? Reason.CREDENTIALS_NEEDED : Reason.CREDENTIALS_WRONG;
+        refusals.note(NOBODY, address.getHostAddress(), new Refusal(ResultCode.NOT_AUTHORISED, reason, why));
+        return new Refused(HttpResponseStatus.UNAUTHORIZED, ResultCode.NOT_AUTHORISED, why)
+                .with("www-authenticate", "Bearer");
+    }
+
+    /** Empty where the header holds none. */
+    private static byte[] secretIn(final String header) {
+        final Matcher bearer = BEARER.matcher(header);
+        return bearer.matches() && bearer.group(1).length() % 2 == 0
+                ? HexFormat.of().parseHex(bearer.group(1))
+                : new byte[0];
+    }
+
+    /** Takes as long however much of the secret is right. */
+    private static boolean isOf(final Role role, final byte[] secret, final Secrets known) {
+        return known.accepted(role, 0).stream().anyMatch(accepted -> MessageDigest.isEqual(secret, accepted));
+    }
+}

@@ -1,0 +1,224 @@
+package io.stowage.api;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.stowage.codecs.ResultCode;
+import io.stowage.server.door.Caller;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection, on the door's thread: one request after the other. Each wait for the caller has a deadline. A request that comes before the last
+ * was answered (pipelining) is not run; that answer closes the connection, which tells an HTTP client to send the rest again.
+ */
+final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
+    /** After the last answer, for the caller to read it and close. */
+    private static final Duration LINGER = Duration.ofSeconds(2);
+
+    private enum State {
+        /** Waits for headers. */
+        IDLE,
+        /** Waits for the rest of a body. */
+        READING,
+        /** Another thread has the request. */
+        WORKING,
+        /** The caller has not read all of its answer. */
+        WRITING
+    }
+
+    private final HttpsDoor door;
+    private final Caller caller;
+    private final RequestDecoder decoder;
+    private final HttpsLimits limits;
+    private State state = State.IDLE;
+    private HttpsDoor.@Nullable Admitted request;
+    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private long declaredBytes;
+    private boolean keepsAlive;
+    private boolean isHead;
+
+    /** Most clients read only when they have sent all of their body, however slow the link: closed before, they see no reason. */
+    private boolean mayStillSend;
+
+    private @Nullable Future<?> deadline;
+
+    HttpsConnection(final HttpsDoor door, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
+        this.door = door;
+        this.caller = caller;
+        this.decoder = decoder;
+        this.limits = limits;
+    }
+
+    @Override
+    public void handlerAdded(final ChannelHandlerContext context) {
+        closeAfter(limits.patience(), context);
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
+        if (state == State.WORKING || state == State.WRITING || decoder.isDropping()) {
+            decoder.dropTheRest();
+            return;
+        }
+        try {
+            requireDecoded(part);
+            if (part instanceof HttpRequest head) {
+                onHead(context, head);
+            }
+            final HttpsDoor.Admitted admitted = request;
+            if (part instanceof HttpContent content && admitted != null) {
+                onContent(context, admitted, content);
+            }
+        } catch (final Refused refused) {
+            refuse(context, refused);
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        cancelDeadline();
+        // Else the answer leaves the place: work that has begun goes on, and a repeat finds its result.
+        if (state == State.READING) {
+            leave();
+        }
+        context.fireChannelInactive();
+    }
+
+    private void onHead(final ChannelHandlerContext context, final HttpRequest head) {
+        isHead = head.method().equals(HttpMethod.HEAD);
+        keepsAlive = head.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(head);
+        final HttpsDoor.Admitted admitted = door.admit(head, caller);
+        request = admitted;
+        state = State.READING;
+        declaredBytes = HttpUtil.getContentLength(head, 0L);
+        hold(admitted, declaredBytes);
+        after(limits.patience(), context, () -> refuse(context, tooSlow()));
+        if (HttpUtil.is100ContinueExpected(head)) {
+            final var _ = context.writeAndFlush(
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+    }
+
+    private void onContent(
+            final ChannelHandlerContext context, final HttpsDoor.Admitted admitted, final HttpContent content) {
+        hold(admitted, Math.max(declaredBytes, body.size() + content.content().readableBytes()));
+        body.writeBytes(ByteBufUtil.getBytes(content.content()));
+        if (content instanceof LastHttpContent) {
+            final var _ = door.answer(admitted, body.toByteArray())
+                    .thenAcceptAsync(answer -> send(context, answer), context.executor());
+            state = State.WORKING;
+            body = new ByteArrayOutputStream(0);
+            cancelDeadline();
+        }
+    }
+
+    private void hold(final HttpsDoor.Admitted admitted, final long bytes) {
+        if (bytes > limits.bodyBytes()) {
+            throw Refused.malformed(
+                    HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                    "the body is longer than " + limits.bodyBytes() + " bytes, the most that a request may have");
+        }
+        admitted.place().hold(bytes);
+    }
+
+    /** Before the request has arrived whole, so it is the last of its connection. */
+    private void refuse(final ChannelHandlerContext context, final Refused refused) {
+        decoder.dropTheRest();
+        body = new ByteArrayOutputStream(0);
+        mayStillSend = true;
+        send(context, refused.answer());
+    }
+
+    private void send(final ChannelHandlerContext context, final Answer answer) {
+        final boolean isLast = !keepsAlive || decoder.isDropping();
+        final FullHttpResponse response = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1,
+                answer.status(),
+                isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
+        answer.headers().forEach(response.headers()::set);
+        response.headers()
+                .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
+                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
+                .setInt(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
+        HttpUtil.setKeepAlive(response, !isLast);
+        state = State.WRITING;
+        closeAfter(limits.patience(), context);
+        final var _ = context.writeAndFlush(response).addListener(written -> {
+            leave();
+            state = State.IDLE;
+            if (!written.isSuccess() || (!keepsAlive && !decoder.isDropping())) {
+                final var _ = context.close();
+            } else {
+                closeAfter(decoder.isDropping() && !mayStillSend ? LINGER : limits.patience(), context);
+            }
+        });
+    }
+
+    private void leave() {
+        final HttpsDoor.Admitted left = request;
+        request = null;
+        if (left != null) {
+            left.place().leave();
+        }
+    }
+
+    private void closeAfter(final Duration time, final ChannelHandlerContext context) {
+        after(time, context, () -> {
+            final var _ = context.close();
+        });
+    }
+
+    /** Replaces the deadline. */
+    private void after(final Duration time, final ChannelHandlerContext context, final Runnable then) {
+        cancelDeadline();
+        if (context.channel().isActive()) {
+            deadline = context.executor().schedule(then, time.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void cancelDeadline() {
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
+    }
+
+    private Refused tooSlow() {
+        return new Refused(
+                HttpResponseStatus.REQUEST_TIMEOUT,
+                ResultCode.BUSY,
+                "the body did not arrive within " + limits.patience().toSeconds()
+                        + " s, and nothing was done; check its Content-Length");
+    }
+
+    /** Netty's words are not repeated: they may quote a header, and so a secret. */
+    private static void requireDecoded(final HttpObject part) {
+        if (part.decoderResult().cause() instanceof TooLongFrameException) {
+            throw Refused.malformed(
+                    HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+                    "the address may have " + RequestDecoder.MAX_ADDRESS_BYTES + " bytes, and the headers "
+                            + RequestDecoder.MAX_HEADER_BYTES);
+        }
+        if (part.decoderResult().isFailure()) {
+            throw Refused.malformed("this is not well-formed HTTP/1.1, whose lines end in CR LF; a client of frames"
+                    + " asks for stowage/1 by ALPN");
+        }
+    }
+}

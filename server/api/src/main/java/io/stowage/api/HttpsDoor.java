@@ -1,0 +1,125 @@
+package io.stowage.api;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.door.HttpsSide;
+import io.stowage.server.session.SessionContext;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What all connections share that speak JSON over HTTPS: who is let in, and the threads that answer. */
+public final class HttpsDoor implements HttpsSide {
+    static final String THREAD_NAME = "stowage-https";
+
+    private final DoorHost host;
+    private final HttpsLimits limits;
+    private final Credentials credentials;
+    private final Map<Role, Share> shares = new EnumMap<>(Role.class);
+    private final ThreadPoolExecutor threads;
+    private final KeptSessions sessions;
+    private final HttpsRequests requests;
+
+    /** A request that was let in, and has a place until that is left. */
+    record Admitted(List<Role> roles, RequestHead head, Share.Place place) {}
+
+    public HttpsDoor(final DoorHost host) {
+        this(host, HttpsLimits.USUAL);
+    }
+
+    HttpsDoor(final DoorHost host, final HttpsLimits limits) {
+        this.host = host;
+        this.limits = limits;
+        final SessionContext settings = host.context().sessions();
+        credentials = new Credentials(settings::secrets, settings.refusals());
+        // The shares bound their number: one for each request under way, and one that tends the sessions.
+        threads = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                limits.idle().toNanos(),
+                TimeUnit.NANOSECONDS,
+                new SynchronousQueue<>(),
+                Thread.ofPlatform().daemon().name(THREAD_NAME).factory());
+        sessions = new KeptSessions(
+                speaker -> host.newSession(speaker.role())
+                        .senderId(speaker.sender())
+                        .incarnation(1),
+                limits,
+                threads);
+        requests = new HttpsRequests(sessions, limits);
+    }
+
+    @Override
+    public void accept(final Channel channel, final Caller caller) {
+        final RequestDecoder decoder = new RequestDecoder(limits);
+        channel.pipeline()
+                .addLast(decoder, new HttpResponseEncoder(), new HttpsConnection(this, caller, decoder, limits));
+    }
+
+    /** Looks at the headers of a request, before any of its body is kept. On the door's thread. */
+    Admitted admit(final HttpRequest request, final Caller caller) {
+        final List<Role> roles = credentials.rolesOf(request.headers(), caller.address(), caller.certified());
+        caller.admit();
+        final RequestHead head = RequestHead.of(request);
+        if (!host.isLeading()) {
+            throw toLeader(request.uri());
+        }
+        return new Admitted(
+                roles,
+                head,
+                shares.computeIfAbsent(roles.getFirst(), role -> new Share(limits))
+                        .enter());
+    }
+
+    /** Does not wait. Whatever happens, there is an answer. */
+    CompletableFuture<Answer> answer(final Admitted request, final byte[] body) {
+        return CompletableFuture.supplyAsync(
+                        () -> requests.answer(request.roles(), request.head(), body, request.place()), threads)
+                .exceptionally(failure -> {
+                    host.errors().onError(failure);
+                    return Refused.unknown("the door failed; the server's log says how")
+                            .answer();
+                });
+    }
+
+    private Refused toLeader(final String target) {
+        final int leader = host.leaderMember();
+        final String door = leader < 0 ? "" : host.doorOf(leader);
+        if (door.isEmpty()) {
+            return new Refused(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    ResultCode.NOT_LEADER,
+                    "no member is known to lead; try again later, or ask another one");
+        }
+        final String location = "https://" + door + target;
+        final ObjectNode line = Answer.line(
+                        ResultCode.NOT_LEADER.name(),
+                        "member " + leader + " leads; send the request there (curl: --location-trusted)")
+                .put("leaderMember", leader)
+                .put("leader", door);
+        return new Refused(Answer.of(HttpResponseStatus.TEMPORARY_REDIRECT, line)).with("location", location);
+    }
+
+    /** Returns when all sessions have ended, for the host closes their Aeron client next. */
+    @Override
+    public void close() {
+        sessions.stop();
+        threads.shutdown();
+        try {
+            threads.awaitTermination(limits.timeout().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (final InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

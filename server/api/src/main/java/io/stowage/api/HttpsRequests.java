@@ -1,0 +1,131 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.client.StowageException;
+import io.stowage.codecs.ReserveForAllocationDecoder;
+import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Templates;
+import io.stowage.scenario.RequestLine;
+import io.stowage.scenario.ScenarioException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+
+/** Answers requests that have arrived whole. Waits, so it is not for the door's thread. */
+final class HttpsRequests {
+    private final KeptSessions sessions;
+    private final HttpsLimits limits;
+    private final Map<Role, FirstAnswers> firstAnswers = new ConcurrentHashMap<>();
+
+    HttpsRequests(final KeptSessions sessions, final HttpsLimits limits) {
+        this.sessions = sessions;
+        this.limits = limits;
+    }
+
+    /**
+     * The answer, whose bytes the place holds from then on.
+     *
+     * @param roles of the caller, the mightiest first. That one speaks, unless the line is for another of them.
+     */
+    Answer answer(final List<Role> roles, final RequestHead head, final byte[] body, final Share.Place place) {
+        try {
+            final RequestLine line = head.line(body);
+            final Speaker speaker = Speaker.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
+            final boolean isQuery = Templates.isQuery(line.templateId());
+            final Function<KeptSession, Answer> work = isQuery || head.key().isEmpty()
+                    ? session -> run(line, speaker, conversation(session, speaker))
+                    : session -> runOnce(line, speaker, head.key(), session);
+            final Answer answer = sessions.with(speaker, work);
+            if (isQuery) {
+                place.hold(answer.body().length);
+            } else {
+                place.holdAnyway(answer.body().length);
+            }
+            return answer;
+        } catch (final Refused refused) {
+            return refused.answer();
+        } catch (final ScenarioException wrong) {
+            return Refused.malformed(String.valueOf(wrong.getMessage())).answer();
+        } catch (final StowageException ownQueryRefused) {
+            return Refused.busy(String.valueOf(ownQueryRefused.getMessage())).answer();
+        }
+    }
+
+    private static Answer run(final RequestLine line, final Speaker speaker, final Conversation conversation) {
+        return Answer.ofReply(line.run(speaker.role(), conversation));
+    }
+
+    /**
+     * A speaker's requests take turns, so a repeat finds the answer also if it came while the first was under way. The key gives the correlation
+     * id too: by that the engine knows a repeated give-back or delta where this door has forgotten it.
+     */
+    private Answer runOnce(final RequestLine line, final Speaker speaker, final String key, final KeptSession session) {
+        final FirstAnswers answers =
+                firstAnswers.computeIfAbsent(speaker.role(), role -> new FirstAnswers(limits, System::nanoTime));
+        final UUID keyDigest = digest(speaker.sender() + " " + key);
+        final UUID lineDigest = digest(line.toString());
+        final Answer first = answers.find(keyDigest, lineDigest);
+        if (first != null) {
+            requireStillReserved(line, conversation(session, speaker));
+            return first.with("idempotent-replayed", "true");
+        }
+        final Answer answer = run(line, speaker, conversation(session, speaker, keyDigest.getMostSignificantBits()));
+        // What was refused has changed nothing, and its repeat deserves a new try.
+        if (answer.isOk()) {
+            answers.keep(keyDigest, lineDigest, answer);
+        }
+        return answer;
+    }
+
+    /** A report in between has freed what it did not name: the first answer would promise space that others may have by now. */
+    private static void requireStillReserved(final RequestLine line, final Conversation conversation) {
+        final boolean reserves = line.templateId() == ReserveForAllocationDecoder.TEMPLATE_ID
+                || line.templateId() == ReserveForRepositionDecoder.TEMPLATE_ID;
+        if (reserves && !isOpen(line.sender(), line.version(), conversation)) {
+            throw new Refused(
+                    HttpResponseStatus.CONFLICT,
+                    ResultCode.STALE_VERSION,
+                    "what this Idempotency-Key reserved has been reported or freed since; to reserve anew, take a new"
+                            + " key and the current space version");
+        }
+    }
+
+    private static boolean isOpen(final int em, final long version, final Conversation conversation) {
+        try {
+            return conversation.queries().reservations(em).stream().anyMatch(row -> row.version() == version);
+        } catch (final StowageException refused) {
+            if (refused.result() == ResultCode.UNKNOWN_EM) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    /** Counting from 1 in each session would make the engine take a give-back for the repeat of an equal one. */
+    private Conversation conversation(final KeptSession session, final Speaker speaker) {
+        return conversation(session, speaker, ThreadLocalRandom.current().nextLong());
+    }
+
+    private Conversation conversation(final KeptSession session, final Speaker speaker, final long bits) {
+        return new Conversation(session, speaker, 1 + (bits >>> 2), limits.listingBytes());
+    }
+
+    private static UUID digest(final String text) {
+        try {
+            final ByteBuffer sum =
+                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+            return new UUID(sum.getLong(), sum.getLong());
+        } catch (final NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
+    }
+}

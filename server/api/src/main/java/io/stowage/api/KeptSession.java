@@ -1,0 +1,166 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.client.AsyncConnect;
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
+import io.stowage.client.StowageException;
+import io.stowage.client.frame.FrameHandler;
+import io.stowage.client.frame.FrameReader;
+import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.CommandHeaderDecoder;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.wire.Templates;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A session with this host, opened when a frame needs it. One frame at a time, and the caller waits for its reply. One thread at a time. */
+final class KeptSession implements AutoCloseable {
+    private static final int HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    /** It neither spins nor yields: the server's own threads need the processors, and a yield on a busy machine takes milliseconds. */
+    private static final long FIRST_PAUSE_NS = 20_000;
+
+    private static final long LONGEST_PAUSE_NS = 1_000_000;
+
+    /** Nobody is there to be told of events. */
+    private static final FrameHandler DROP = (frame, offset, length) -> true;
+
+    private final Supplier<SessionContext> contexts;
+    private final Duration timeout;
+    private final BooleanSupplier isStopping;
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, FIRST_PAUSE_NS, LONGEST_PAUSE_NS);
+    private final FrameReader reader = new FrameReader();
+    private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder();
+    private @Nullable StowageClient client;
+    private @Nullable DirectBuffer reply;
+
+    KeptSession(final Supplier<SessionContext> contexts, final Duration timeout, final BooleanSupplier isStopping) {
+        this.contexts = contexts;
+        this.timeout = timeout;
+        this.isStopping = isStopping;
+    }
+
+    /** Sends a frame under a correlation id, with the cluster filled in unless it names one. Returns a copy of the reply. */
+    DirectBuffer call(final MutableDirectBuffer frame, final int length, final long correlationId) {
+        poll();
+        final StowageClient open = client == null ? connect() : client;
+        client = open;
+        final CommandHeaderDecoder named = new CommandHeaderDecoder().wrap(frame, HEADER_OFFSET);
+        final CommandHeaderEncoder header =
+                new CommandHeaderEncoder().wrap(frame, HEADER_OFFSET).correlationId(correlationId);
+        if (named.clusterHigh() == 0 && named.clusterLow() == 0) {
+            header.clusterHigh(open.identity().clusterHigh())
+                    .clusterLow(open.identity().clusterLow());
+        }
+        send(open, frame, length);
+        return await(open, correlationId);
+    }
+
+    /** Keeps the session open, and lets go of one that was lost. */
+    void poll() {
+        final StowageClient open = client;
+        if (open != null) {
+            int work;
+            do {
+                work = open.poll(DROP);
+            } while (work > 1);
+            if (open.state() != StowageClient.State.OPEN) {
+                close();
+            }
+        }
+    }
+
+    /** The next frame opens another session. */
+    @Override
+    public void close() {
+        final StowageClient open = client;
+        client = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private StowageClient connect() {
+        try (AsyncConnect connect = StowageClient.asyncConnect(contexts.get().connectTimeoutNs(timeout.toNanos()))) {
+            idle.reset();
+            while (!isStopping.getAsBoolean()) {
+                final StowageClient open = connect.poll();
+                if (open != null) {
+                    return open;
+                }
+                idle.idle();
+            }
+            throw Refused.busy("the server is stopping");
+        } catch (final StowageException failure) {
+            throw Refused.busy("the door got no session with its server (" + failure.getMessage() + ")");
+        }
+    }
+
+    private void send(final StowageClient open, final DirectBuffer frame, final int length) {
+        final long beganNs = System.nanoTime();
+        idle.reset();
+        for (long code = open.offer(frame, 0, length); code < 0; code = open.offer(frame, 0, length)) {
+            if (code == OfferCode.FRAME_TOO_LONG) {
+                throw Refused.malformed(
+                        HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                        "the line makes a message of " + length + " bytes, and the server takes "
+                                + open.maxFrameLength() + "; ask for less at once");
+            }
+            if (isOver(open, beganNs)) {
+                close();
+                throw Refused.busy("the server did not take the request");
+            }
+            idle.idle(open.poll(DROP));
+        }
+    }
+
+    /** A session that owes a reply is closed: a repeat of the request has the same correlation id, and must not get that one. */
+    private DirectBuffer await(final StowageClient open, final long correlationId) {
+        final long beganNs = System.nanoTime();
+        final int leader = open.leaderMember();
+        final FrameHandler take = (frame, offset, length) -> take(correlationId, frame, offset, length);
+        idle.reset();
+        while (true) {
+            final int work = open.poll(take);
+            final DirectBuffer taken = reply;
+            if (taken != null) {
+                reply = null;
+                return taken;
+            }
+            final boolean isNewLeader = open.leaderMember() != leader;
+            if (isNewLeader || isOver(open, beganNs)) {
+                close();
+                throw Refused.unknown(
+                        isNewLeader ? "another member took the lead before an answer came" : "no answer came");
+            }
+            idle.idle(work);
+        }
+    }
+
+    private boolean take(final long correlationId, final DirectBuffer frame, final int offset, final int length) {
+        if (reader.wrap(frame, offset, length)
+                && Templates.isReply(reader.templateId())
+                && replyHeader.wrap(frame, offset + HEADER_OFFSET).correlationId() == correlationId) {
+            final byte[] copy = new byte[length];
+            frame.getBytes(offset, copy);
+            reply = new UnsafeBuffer(copy);
+        }
+        return true;
+    }
+
+    private boolean isOver(final StowageClient open, final long beganNs) {
+        return open.state() != StowageClient.State.OPEN
+                || isStopping.getAsBoolean()
+                || System.nanoTime() - beganNs > timeout.toNanos();
+    }
+}

@@ -1,0 +1,107 @@
+package io.stowage.common.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A configuration file as editors save it, and what it includes. */
+final class HoconFile {
+    private static final Pattern TYPOGRAPHIC_QUOTES = Pattern.compile("[\\p{Pi}\\p{Pf}\u201E]");
+
+    private HoconFile() {}
+
+    /** Reads a file; says in one line what is wrong with it. */
+    static Config read(final Path file) {
+        final String text = text(file);
+        try {
+            return parse(List.of(file.normalize()), text).resolve();
+        } catch (final ConfigException malformed) {
+            throw new ToolException(
+                    "the configuration file is not well formed: "
+                            + String.valueOf(malformed.getMessage())
+                                    .lines()
+                                    .findFirst()
+                                    .orElse("")
+                            + hint(text, malformed),
+                    malformed);
+        }
+    }
+
+    private static String text(final Path file) {
+        try {
+            return TextReader.read(file);
+        } catch (final IOException e) {
+            throw new ToolException("the configuration file " + file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Parses the last of some files that include each other. */
+    private static Config parse(final List<Path> files, final String text) {
+        final Path file = files.getLast();
+        // The first one is HOCON, whatever its name.
+        final boolean isProperties = files.size() > 1 && file.toString().endsWith(".properties");
+        return ConfigFactory.parseString(
+                text,
+                ConfigParseOptions.defaults()
+                        .setSyntax(isProperties ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
+                        .setOriginDescription(file.toString())
+                        .setIncluder(new Neighbours(files, null)));
+    }
+
+    private static String hint(final String text, final ConfigException malformed) {
+        final int line = malformed.origin() == null ? 0 : malformed.origin().lineNumber();
+        final boolean hasQuotes = text.lines()
+                .skip(Math.max(0, line - 1))
+                .limit(1)
+                .anyMatch(wrong -> TYPOGRAPHIC_QUOTES.matcher(wrong).find());
+        if (hasQuotes) {
+            return "; the quotes in that line are typographic, write \"";
+        }
+        return String.valueOf(malformed.getMessage()).contains("Key '")
+                ? "; a value with a comma stands in quotes"
+                : "";
+    }
+
+    /** Finds the files that a text includes where the text itself came from. */
+    private record Neighbours(List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
+        private static final List<String> ENDINGS = List.of("", ".conf", ".json", ".properties");
+
+        @Override
+        public ConfigIncluder withFallback(final ConfigIncluder fallback) {
+            return new Neighbours(files, fallback);
+        }
+
+        @Override
+        public ConfigObject include(final ConfigIncludeContext context, final String what) {
+            for (final String ending : ENDINGS) {
+                final Path neighbour =
+                        files.getLast().resolveSibling(what + ending).normalize();
+                if (files.contains(neighbour)) {
+                    throw new ToolException("the configuration file " + neighbour + " includes itself");
+                }
+                if (Files.isRegularFile(neighbour)) {
+                    return parse(
+                                    Stream.concat(files.stream(), Stream.of(neighbour))
+                                            .toList(),
+                                    text(neighbour))
+                            .root();
+                }
+            }
+            return others == null ? ConfigFactory.empty().root() : others.include(context, what);
+        }
+    }
+}

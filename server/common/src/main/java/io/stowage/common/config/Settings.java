@@ -1,0 +1,346 @@
+package io.stowage.common.config;
+
+import com.typesafe.config.ConfigValue;
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.ToolException;
+import io.stowage.common.text.Typed;
+import io.stowage.scenario.NearestName;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of all keys and where each came from. The strongest first: options of the command, {@code -D} on the command line,
+ * {@code -Dstowage.} of the virtual machine, environment variables, the file, what a server has left, the defaults. Immutable.
+ */
+public final class Settings {
+    /** Name of the configuration file in a data directory. */
+    public static final String FILE = "stowage.conf";
+
+    /** Environment variable that names the data directory. */
+    public static final String DIRECTORY_VARIABLE = "STOWAGE_DIR";
+
+    private static final String DEFAULT = "default";
+    private static final String VALUE = "value";
+    private static final String SYSTEM_PREFIX = "stowage.";
+    private static final String VARIABLE_PREFIX = "STOWAGE_";
+
+    /** Variables of the launcher and of the data directory, which are no keys. */
+    private static final List<String> OTHER_VARIABLES =
+            List.of(DIRECTORY_VARIABLE, "STOWAGE_OPTS", "STOWAGE_BUILD", "STOWAGE_CACHE");
+
+    /** What Kubernetes tells all containers of a service that is called stowage, or stowage-something. */
+    private static final Pattern SERVICE_LINK = Pattern.compile(
+            "STOWAGE_(.+_)?(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
+                    + "|STOWAGE_(.+_)?PORT=(tcp|udp|sctp)://.*");
+
+    private final Map<Key, Setting> byKey;
+
+    private Settings(final Map<Key, Setting> byKey) {
+        this.byKey = byKey;
+    }
+
+    /** A value as it was written, a text or a list of texts, and its source. */
+    private record Setting(Object value, String source) {}
+
+    /**
+     * Reads all sources.
+     *
+     * @param file to be read; null: none.
+     * @throws ToolException if the file cannot be read, or a key is not known anywhere.
+     */
+    public static Settings load(final @Nullable Path file, final Map<String, String> overrides) {
+        return load(null, file, overrides);
+    }
+
+    /**
+     * Reads all sources, and a file that counts more than all but the command line.
+     *
+     * @param left by a server in its directory: what it really runs with; null: none.
+     * @param file to be read; null: none.
+     * @throws ToolException if a file cannot be read, or a key is not known anywhere.
+     */
+    public static Settings load(
+            final @Nullable Path left, final @Nullable Path file, final Map<String, String> overrides) {
+        return load(left, file, overrides, System.getenv(), systemProperties());
+    }
+
+    public static Settings load(
+            final @Nullable Path file,
+            final Map<String, String> overrides,
+            final Map<String, String> environment,
+            final Map<String, String> properties) {
+        return load(null, file, overrides, environment, properties);
+    }
+
+    private static Settings load(
+            final @Nullable Path left,
+            final @Nullable Path file,
+            final Map<String, String> overrides,
+            final Map<String, String> environment,
+            final Map<String, String> properties) {
+        final Map<Key, Setting> found = new EnumMap<>(Key.class);
+        for (final Key key : Key.values()) {
+            found.put(key, new Setting(written(key, key.defaultText()), DEFAULT));
+        }
+        if (file != null) {
+            addFile(found, file);
+        }
+        addVariables(found, environment);
+        addPaths(found, properties, "-D" + SYSTEM_PREFIX, "-D" + SYSTEM_PREFIX);
+        if (left != null) {
+            addFile(found, left);
+        }
+        addPaths(found, overrides, "-D ", "command line");
+        return new Settings(found);
+    }
+
+    /**
+     * The same with values that options of a command told.
+     *
+     * @param told value or null for each key; null leaves it as it is.
+     */
+    public Settings with(final Map<Key, @Nullable String> told) {
+        final Map<Key, Setting> all = new EnumMap<>(byKey);
+        told.forEach((key, value) -> {
+            if (value != null) {
+                all.put(key, new Setting(written(key, value), "command line"));
+            }
+        });
+        return new Settings(all);
+    }
+
+    /** A text. */
+    public String string(final Key key) {
+        if (setting(key).value instanceof String text) {
+            return text;
+        }
+        throw bad(key, "it is a list");
+    }
+
+    /** A whole number. */
+    public int count(final Key key) {
+        final long count = read(key, Quantity.COUNT::read);
+        if (count > Integer.MAX_VALUE) {
+            throw bad(key, "it is larger than " + Integer.MAX_VALUE);
+        }
+        return (int) count;
+    }
+
+    /** A size, bytes. */
+    public long bytes(final Key key) {
+        return read(key, Quantity.SIZE::read);
+    }
+
+    /** A size that fits a number of 32 bits, bytes. */
+    public int smallBytes(final Key key) {
+        final long bytes = bytes(key);
+        if (bytes > Integer.MAX_VALUE) {
+            throw bad(key, "it is larger than " + Integer.MAX_VALUE + " bytes");
+        }
+        return (int) bytes;
+    }
+
+    /** A time, nanoseconds. */
+    public long nanos(final Key key) {
+        return read(key, Quantity.TIME::read);
+    }
+
+    /** Whether something is so. */
+    public boolean isTrue(final Key key) {
+        return switch (string(key).toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
+            default -> throw bad(key, "it is neither true nor false");
+        };
+    }
+
+    /** Texts. */
+    public List<String> list(final Key key) {
+        if (setting(key).value instanceof List<?> list) {
+            return list.stream().map(String::valueOf).toList();
+        }
+        return read(key, Typed::list);
+    }
+
+    /** One of the constants of an enum, whatever its case. */
+    public <E extends Enum<?>> E constant(final Key key, final E[] values) {
+        final String text = string(key).toUpperCase(Locale.ROOT).replace('-', '_');
+        return Stream.of(values)
+                .filter(value -> value.name().equals(text))
+                .findFirst()
+                .orElseThrow(() -> bad(
+                        key,
+                        "it is not one of "
+                                + String.join(
+                                        ", ",
+                                        Stream.of(values)
+                                                .map(value -> value.name().toLowerCase(Locale.ROOT))
+                                                .toList())));
+    }
+
+    /**
+     * The values of some keys, for a host; all others keep their defaults, so that what it does not use cannot keep it from starting.
+     *
+     * @throws ToolException if one of them is not of its kind.
+     */
+    public HostConfig config(final List<Key> keys) {
+        final HostConfig config = new HostConfig();
+        keys.forEach(key -> copy(key, config));
+        return config;
+    }
+
+    private void copy(final Key key, final HostConfig config) {
+        switch (key.kind()) {
+            case COUNT -> config.set(key, count(key));
+            case SIZE -> config.set(key, key.isSmall() ? smallBytes(key) : bytes(key));
+            case DURATION -> config.set(key, nanos(key));
+            case TRUTH -> config.set(key, isTrue(key));
+            case TEXT -> {
+                if (key.choices().length == 0) {
+                    config.set(key, string(key));
+                } else {
+                    config.set(key, constant(key, key.choices()));
+                }
+            }
+            case LIST -> throw new IllegalArgumentException("a host takes no lists: " + key.path());
+        }
+    }
+
+    /** Whether anybody has told a value: false where it is the default. */
+    public boolean isTold(final Key key) {
+        return !setting(key).source.equals(DEFAULT);
+    }
+
+    /** Where a value came from: as in {@code default} or {@code environment STOWAGE_SERVER_ENDPOINT}. */
+    public String source(final Key key) {
+        return setting(key).source;
+    }
+
+    /** A value for people: as it would stand in the file. */
+    public String text(final Key key) {
+        return setting(key).value.toString();
+    }
+
+    /** Sizes and times that were told without a unit, and can hardly be meant so. */
+    public List<String> doubts() {
+        return Stream.of(Key.values())
+                .filter(key -> !likelier(key).isEmpty())
+                .map(key -> key.path() + " (" + source(key) + ") is " + text(key)
+                        + (key.kind() == Key.Kind.SIZE ? " bytes" : " milliseconds") + "; write '" + likelier(key)
+                        + "' if that is meant")
+                .toList();
+    }
+
+    private String likelier(final Key key) {
+        return switch (key.kind()) {
+            case SIZE -> Quantity.SIZE.likelier(text(key), key.defaultNumber());
+            case DURATION -> Quantity.TIME.likelier(text(key), key.defaultNumber());
+            default -> "";
+        };
+    }
+
+    /** Complains about a value. */
+    public ToolException bad(final Key key, final String why) {
+        return new ToolException(
+                "the value '" + text(key) + "' of " + key.path() + " (" + source(key) + ") cannot be used: " + why);
+    }
+
+    private Setting setting(final Key key) {
+        return Optional.ofNullable(byKey.get(key)).orElseThrow();
+    }
+
+    private <V> V read(final Key key, final Function<String, V> reader) {
+        try {
+            return reader.apply(string(key));
+        } catch (final IllegalArgumentException wrong) {
+            throw bad(key, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private static void addFile(final Map<Key, Setting> found, final Path file) {
+        if (!Files.isReadable(file)) {
+            throw new ToolException("the configuration file " + file
+                    + " cannot be read; check its name and permissions, or create one with 'stowage init'");
+        }
+        HoconFile.read(file).entrySet().forEach(entry -> {
+            final String path = entry.getKey().replace("\"", "");
+            final String where = entry.getValue().origin().description().replaceFirst(": ([0-9]+)$", ":$1");
+            final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, where));
+            found.put(key, new Setting(written(key, entry.getValue()), where));
+        });
+    }
+
+    private static void addVariables(final Map<Key, Setting> found, final Map<String, String> environment) {
+        environment.forEach((variable, value) -> {
+            if (variable.startsWith(VARIABLE_PREFIX)
+                    && !OTHER_VARIABLES.contains(variable)
+                    && !SERVICE_LINK.matcher(variable + "=" + value).matches()) {
+                final Key key = Stream.of(Key.values())
+                        .filter(known -> known.variable().equals(variable))
+                        .findFirst()
+                        .orElseThrow(() -> unknownVariable(variable));
+                found.put(key, new Setting(written(key, value), "environment " + variable));
+            }
+        });
+    }
+
+    private static void addPaths(
+            final Map<Key, Setting> found,
+            final Map<String, String> byPath,
+            final String shownPrefix,
+            final String source) {
+        byPath.forEach((name, value) -> {
+            final String path = name.startsWith(SYSTEM_PREFIX) ? name.substring(SYSTEM_PREFIX.length()) : name;
+            final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, shownPrefix + path));
+            found.put(key, new Setting(written(key, value), source));
+        });
+    }
+
+    private static ToolException unknown(final String path, final String where) {
+        return new ToolException(where + ": there is no key '" + path + "'; the nearest one is '"
+                + NearestName.of(path, Key.paths()) + "'");
+    }
+
+    private static ToolException unknownVariable(final String variable) {
+        final List<String> known = Stream.of(Key.values()).map(Key::variable).toList();
+        return new ToolException("environment: no key belongs to the variable " + variable + "; the nearest one is "
+                + NearestName.of(variable, known));
+    }
+
+    /** What cannot be split stays as it is, for whoever asks for the list to complain. */
+    private static Object written(final Key key, final String text) {
+        try {
+            return key.kind() == Key.Kind.LIST ? Typed.list(text) : Typed.value(text);
+        } catch (final IllegalArgumentException notAList) {
+            return text;
+        }
+    }
+
+    private static Object written(final Key key, final ConfigValue value) {
+        // As it stands in the file: a rack may be called 007.
+        return value.unwrapped() instanceof List<?> list
+                ? list.stream().map(String::valueOf).map(Typed::value).toList()
+                : written(key, value.atKey(VALUE).getString(VALUE));
+    }
+
+    private static Map<String, String> systemProperties() {
+        final Map<String, String> ours = new LinkedHashMap<>();
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith(SYSTEM_PREFIX))
+                .sorted()
+                .forEach(name -> ours.put(name, System.getProperty(name)));
+        return ours;
+    }
+}

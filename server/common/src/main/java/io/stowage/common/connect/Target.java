@@ -1,0 +1,178 @@
+package io.stowage.common.connect;
+
+import io.stowage.client.ServerChannel;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.MediaDriverProcess;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.door.TlsEndpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a server is.
+ *
+ * @param channel        Aeron channel on which it listens, or the members of a cluster.
+ * @param aeronDirectory of the media driver to use; null: one of our own is needed.
+ * @param directory      data directory of the server, where it is on this machine.
+ */
+public record Target(String channel, @Nullable String aeronDirectory, String name, Path directory) {
+    private static final String IPC = "ipc";
+    private static final int PORT_MAX = 65_535;
+
+    /** Where the server takes datagrams of chunks; null for shared memory, and where the members of a cluster have no ports for them. */
+    @Nullable
+    String datagramChannel() {
+        if (ServerChannel.isCluster(channel)) {
+            final String members = MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1))
+                    .datagramChannel();
+            return members.isEmpty() ? null : members;
+        }
+        final String prefix = "aeron:udp?endpoint=";
+        final int colon = channel.lastIndexOf(':');
+        if (!channel.startsWith(prefix) || channel.indexOf('|') >= 0) {
+            return null;
+        }
+        try {
+            final int port = Protocol.nextPort(Integer.parseInt(channel.substring(colon + 1)));
+            return port > PORT_MAX ? null : "datagram:" + channel.substring(prefix.length(), colon) + ':' + port;
+        } catch (final NumberFormatException noPort) {
+            return null;
+        }
+    }
+
+    /** Whether a server is written as one that is reached over TLS. */
+    public static boolean isTls(final String told) {
+        // A host that is called tls has only its port behind it.
+        return told.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
+    }
+
+    /** The doors for TLS of a server or of all members. */
+    public static Target tls(final String told, final Path directory) {
+        if (ServerChannel.isCluster(told) || told.equals(IPC) || told.startsWith("aeron:")) {
+            throw new ToolException(
+                    "'" + told + "' is not reached over TLS; name the tls.endpoint of the server, or those"
+                            + " of all members, as in --connect host0,host1,host2");
+        }
+        final String doors = Arrays.stream(
+                        told.strip().replaceFirst("(?i)^tls:", "").split("\\s*[,;\\s]\\s*"))
+                .map(door -> TlsEndpoint.parse(door).toString())
+                .collect(Collectors.joining(","));
+        return new Target("tls:" + doors, null, doors, directory);
+    }
+
+    /** Whether all that it names is this machine itself. */
+    boolean isLoopback() {
+        if (ServerChannel.isTls(channel)) {
+            return Arrays.stream(name.split(","))
+                    .allMatch(door -> isLoopback(TlsEndpoint.parse(door).host()));
+        }
+        final String prefix = "aeron:udp?endpoint=";
+        if (ServerChannel.isCluster(channel)) {
+            return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1))
+                    .areLoopback();
+        }
+        if (!channel.startsWith(prefix)) {
+            return false;
+        }
+        return isLoopback(channel.substring(prefix.length(), Math.max(prefix.length(), channel.lastIndexOf(':'))));
+    }
+
+    private static boolean isLoopback(final String host) {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (final UnknownHostException elsewhere) {
+            return false;
+        }
+    }
+
+    /** Chooses by what was told, or by what runs on this machine. */
+    public static Target choose(final String told, final Path directory, final String aeronDirectory) {
+        final boolean isLocal = told.equals(IPC) || told.equals(Protocol.IPC_CHANNEL);
+        if (isLocal || told.isEmpty()) {
+            if (MediaDriverProcess.isAlive(aeronDirectory)) {
+                return new Target(Protocol.IPC_CHANNEL, aeronDirectory, "the server of " + directory, directory);
+            }
+            if (isLocal) {
+                throw new NoAnswerException(
+                        "no server runs on " + directory + "; start one with 'stowage up' or 'stowage serve'");
+            }
+        }
+        if (ServerChannel.isCluster(told)) {
+            ServerChannel.check(told);
+            return new Target(told, null, told, directory);
+        }
+        return udp(told.isEmpty() ? "localhost:" + Protocol.DEFAULT_PORT : told, told.isEmpty(), directory);
+    }
+
+    public static Target udp(final String told, final boolean isDefault, final Path directory) {
+        if (told.startsWith("aeron:")) {
+            return new Target(told, null, told, directory);
+        }
+        final int colon = told.lastIndexOf(':');
+        final boolean hasPort =
+                colon > 0 && told.indexOf(']') < colon && (told.startsWith("[") || told.indexOf(':') == colon);
+        final String host = hasPort ? told.substring(0, colon) : told;
+        final int port = hasPort ? port(told, told.substring(colon + 1)) : Protocol.DEFAULT_PORT;
+        final String endpoint =
+                (host.indexOf(':') >= 0 && !host.startsWith("[") ? '[' + host + ']' : host) + ':' + port;
+        if (nobodyListens(host, port)) {
+            throw new NoAnswerException(
+                    isDefault
+                            ? "no server runs on " + directory + " or listens on " + endpoint
+                                    + "; start one with 'stowage up', or name one with --connect HOST:PORT"
+                            : "no server listens on " + endpoint + "; start it, or check host and port");
+        }
+        return new Target("aeron:udp?endpoint=" + endpoint, null, endpoint, directory);
+    }
+
+    private static int port(final String told, final String text) {
+        try {
+            final int port = Integer.parseInt(text);
+            if (port > 0 && port <= PORT_MAX) {
+                return port;
+            }
+        } catch (final NumberFormatException notANumber) {
+            throw notAServer(told);
+        }
+        throw notAServer(told);
+    }
+
+    private static ToolException notAServer(final String told) {
+        return new ToolException(
+                "'" + told + "' is not a server; write ipc, HOST:PORT as in localhost:" + Protocol.DEFAULT_PORT
+                        + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
+    }
+
+    /** A port of this machine that can be bound has no listener; of other machines nothing is known until they answer. */
+    private static boolean nobodyListens(final String host, final int port) {
+        final InetSocketAddress address =
+                new InetSocketAddress(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, port);
+        if (address.isUnresolved()) {
+            throw new ToolException("there is no host '" + host + "'; check the name, or use an address");
+        }
+        try {
+            if (!isOurs(address.getAddress())) {
+                return false;
+            }
+            try (DatagramChannel channel = DatagramChannel.open()) {
+                channel.bind(address);
+                return true;
+            }
+        } catch (final IOException inUse) {
+            return false;
+        }
+    }
+
+    private static boolean isOurs(final InetAddress address) throws IOException {
+        return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    }
+}

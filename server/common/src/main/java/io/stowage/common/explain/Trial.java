@@ -1,0 +1,140 @@
+package io.stowage.common.explain;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.common.journal.JournalEntry;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.explain.Explanation;
+import io.stowage.engine.explain.Explanation.Asked;
+import io.stowage.engine.explain.Explanation.HeldBack;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Tries what would have helped: on a copy of the state right before a reservation something is changed, or something else is
+ * asked for, and the reservation is applied. What is told as a way out was granted here.
+ */
+public final class Trial implements AutoCloseable {
+    private static final long OPERATOR_SESSION_ID = 1;
+    private static final long NEW_NODE_PREFIX = 0xFD57_0000_0000_0000L;
+    private static final int PORT = 10_201;
+    private static final long ALL_CAPABILITIES = -1L;
+
+    private final LocalEngine copy;
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 0, OPERATOR_SESSION_ID);
+    private final UnsafeBuffer snapshot;
+    private final JournalEntry entry;
+    private boolean isAsBefore;
+
+    /** Copies the state of an engine that has applied everything before the entry. */
+    public Trial(final Engine before, final Limits limits, final JournalEntry entry) {
+        this.entry = entry;
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        before.snapshot((buffer, offset, length) -> {
+            final byte[] part = new byte[length];
+            buffer.getBytes(offset, part);
+            bytes.writeBytes(part);
+        });
+        snapshot = new UnsafeBuffer(bytes.toByteArray());
+        copy = new LocalEngine(new Engine(limits), entry.timestampMs());
+    }
+
+    /** Whether an item is granted in full once something was changed. */
+    boolean grantsAfter(final Consumer<Trial> change, final Explanation refused, final int item) {
+        restore();
+        isAsBefore = false;
+        change.accept(this);
+        return isGranted(entry.frame(), item);
+    }
+
+    /** Whether an item is granted in full if something else is asked for in its place. */
+    boolean grants(final Asked instead, final Explanation refused, final int item) {
+        restore();
+        final List<Asked> items = new ArrayList<>();
+        refused.items().forEach(each -> items.add(each.asked()));
+        items.set(item, instead);
+        return isGranted(Requests.rewrite(entry.frame(), refused, items), item);
+    }
+
+    /** A request that was refused in whole has left nothing that the next one could notice. */
+    private void restore() {
+        if (!isAsBefore) {
+            copy.load(snapshot);
+            isAsBefore = true;
+        }
+    }
+
+    private boolean isGranted(final DirectBuffer request, final int item) {
+        copy.send(entry.sessionId(), request, request.capacity());
+        final List<ResultCode> results = new ArrayList<>();
+        if (copy.replyTemplateId() == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+            for (final var each : copy.allocated().items()) {
+                results.add(each.result());
+                isAsBefore &= each.extents() == 0;
+                each.sbeSkip();
+            }
+        } else if (copy.replyTemplateId() == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+            for (final var each : copy.repositioned().items()) {
+                results.add(each.result());
+                isAsBefore &= each.destination() == 0;
+                each.sbeSkip();
+            }
+        }
+        return item < results.size() && results.get(item) == ResultCode.OK;
+    }
+
+    /** Changes a setting of the cluster. */
+    void configure(final ConfigKey key, final long value) {
+        copy.configure(operator, key, value);
+    }
+
+    /** Lets chunks take new data again, as far as that is for an operator to do. */
+    void release(final HeldBack held) {
+        if (held.isMaintenance()) {
+            copy.maintenance(operator, held.node(), false);
+        }
+        if (held.isSubHealth()) {
+            copy.isolate(operator, held.chunk(), false);
+        }
+        if (held.adminState() == AdminState.REMOVING) {
+            copy.cancelRemoval(operator, held.chunk());
+        }
+    }
+
+    /** Adds an empty chunk on a node of its own. */
+    void addChunk(
+            final int number,
+            final String zone,
+            final String rack,
+            final String pool,
+            final Tier tier,
+            final long bytes) {
+        final IpAddresses.Words ip = new IpAddresses.Words(NEW_NODE_PREFIX, number);
+        copy.registerNode(operator, ip, "added-" + number, zone, rack, "");
+        copy.registerChunk(operator, ip, PORT, pool, bytes, ALL_CAPABILITIES);
+        final KeepAliveWriter alive =
+                copy.keepAlive(new Sender(Role.CHUNK, copy.registeredChunk(), 1, OPERATOR_SESSION_ID), -1);
+        alive.fields().capabilities(ALL_CAPABILITIES);
+        alive.tier(tier, bytes);
+        copy.submit(alive.encodedLength());
+    }
+
+    @Override
+    public void close() {
+        copy.close();
+    }
+}

@@ -1,0 +1,84 @@
+package io.stowage.common.explain;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.common.text.Text;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Says why no chunk of a pool takes anything new, whatever its space. */
+public final class UnusableChunks {
+    /** What keeps a chunk from taking anything: the first that holds counts. */
+    private enum Cause {
+        REMOVED("being removed", "take one back with 'stowage chunk cancel-removal'"),
+        NEW("not heard yet", "wait for its first keepalive, or look whether its daemon runs"),
+        SILENT("silent", "see that their daemons run and reach the server"),
+        LOST("lost", "see that their daemons run and reach the server"),
+        WARNING("reporting an error", "repair the disk or daemon"),
+        MAINTENANCE("in maintenance", "end a maintenance with 'stowage node maintenance NODE off'"),
+        ISOLATED("isolated", "let one back in with 'stowage chunk isolate CHUNK off'");
+
+        private final String words;
+        private final String remedy;
+
+        Cause(final String words, final String remedy) {
+            this.words = words;
+            this.remedy = remedy;
+        }
+    }
+
+    private final Map<Cause, Integer> counts = new EnumMap<>(Cause.class);
+
+    /** None so far. */
+    public UnusableChunks() {}
+
+    /** Counts a chunk that is not in use, not healthy or isolated. */
+    public void add(final AdminState adminState, final Health health, final boolean isMaintenance) {
+        counts.merge(cause(adminState, health, isMaintenance), 1, Integer::sum);
+    }
+
+    private static Cause cause(final AdminState adminState, final Health health, final boolean isMaintenance) {
+        if (adminState != AdminState.IN_USE) {
+            return Cause.REMOVED;
+        }
+        if (isMaintenance) {
+            return Cause.MAINTENANCE;
+        }
+        return switch (health) {
+            case INITIALIZING -> Cause.NEW;
+            case DISCONNECTED -> Cause.SILENT;
+            case LOST -> Cause.LOST;
+            case WARNING -> Cause.WARNING;
+            default -> Cause.ISOLATED;
+        };
+    }
+
+    /** Why nothing can be placed: as in {@code no chunk is usable: 2 are silent, 1 is in maintenance}. */
+    public String why(final long registered) {
+        if (registered == 0) {
+            return "no chunk is usable: none is registered";
+        }
+        if (counts.isEmpty()) {
+            return "no chunk is usable: the pool has none of the " + Text.count(registered) + " registered ones";
+        }
+        final int total = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return "no chunk is usable: "
+                + (counts.size() == 1 && total > 1 ? "all " : "")
+                + counts.entrySet().stream()
+                        .map(each -> Text.count(each.getValue())
+                                + (each.getValue() == 1 ? " is " : " are ")
+                                + each.getKey().words)
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** What helps. */
+    public String remedy(final long registered) {
+        if (registered == 0) {
+            return "start 'stowage agent' on the storage nodes";
+        }
+        return counts.isEmpty()
+                ? "move chunks into it, or name another pool"
+                : counts.keySet().stream().map(cause -> cause.remedy).distinct().collect(Collectors.joining(", or "));
+    }
+}

@@ -1,0 +1,211 @@
+package io.stowage.common.explain;
+
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.common.text.Text;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.explain.Explanation;
+import io.stowage.engine.explain.Explanation.Asked;
+import io.stowage.engine.explain.Explanation.Headroom;
+import io.stowage.engine.explain.Explanation.HeldBack;
+import io.stowage.engine.explain.Explanation.Place;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Parts of sentences about placement. */
+public final class Words {
+    private static final int PERCENT = 100;
+    private static final int PPM_PER_PERCENT = 10_000;
+
+    private Words() {}
+
+    /** As in {@code 3 replicas of 256 MiB, thick, CAPACITY, new data, pool default}. */
+    public static String asked(final Explanation explanation, final Asked asked) {
+        final List<String> parts = new ArrayList<>();
+        final RepositionKind kind = explanation.reposition();
+        final String size = Text.bytes(asked.segmentBytes());
+        final String shape = asked.replicas() > 0
+                ? Text.count(asked.replicas(), "replica")
+                : asked.data() + "+" + asked.parity() + " shards";
+        if (kind == null) {
+            parts.add(shape + " of " + size
+                    + (asked.extents() == 1 ? "" : " for each of " + Text.count(asked.extents(), "extent")));
+        } else {
+            parts.add("a place for 1 segment of " + size + " (the extent has " + shape + ")");
+        }
+        parts.add(asked.provision().name().toLowerCase(Locale.ROOT));
+        parts.add(asked.tier().name());
+        if (asked.priority() == io.stowage.codecs.Priority.PRIORITIZED) {
+            parts.add("prioritized");
+        }
+        if (kind == null) {
+            parts.add(
+                    switch (asked.purpose()) {
+                        case NEW -> "new data";
+                        case TEMPORARY -> "temporary replicas";
+                        default ->
+                            asked.purpose().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                    });
+            parts.add("pool " + asked.poolName());
+        } else {
+            parts.add((kind == RepositionKind.RECOVER ? "to rebuild what was on chunk " : "to move away from chunk ")
+                    + asked.replace());
+        }
+        if (asked.isStrict()) {
+            parts.add("strict spread");
+        }
+        if (asked.isPartial()) {
+            parts.add("less is welcome");
+        }
+        if (asked.prefer() != 0) {
+            parts.add("rather on chunk " + asked.prefer());
+        }
+        if (asked.zone() != 0) {
+            parts.add("most of them in zone " + asked.zoneName());
+        }
+        if (!asked.excluded().isEmpty()) {
+            parts.add("not on " + chunks(asked.excluded()));
+        }
+        if (!asked.existing().isEmpty()) {
+            parts.add("beside " + (kind == null ? "segments on " : "the sources on ") + chunks(asked.existing()));
+        }
+        return String.join(", ", parts);
+    }
+
+    /** As in {@code chunk 3} or {@code chunks 3, 5 and 7}. */
+    public static String chunks(final List<Integer> ids) {
+        return (ids.size() == 1 ? "chunk " : "chunks ") + list(ids);
+    }
+
+    /** As in {@code 3, 5 and 7}. */
+    static String list(final List<?> all) {
+        final List<String> names = all.stream().map(String::valueOf).toList();
+        return names.size() < 2
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+    }
+
+    /** As in {@code n4 (10.0.0.4)}. */
+    static String node(final Place place) {
+        return place.nodeName().isEmpty() ? place.ip() : place.nodeName() + " (" + place.ip() + ")";
+    }
+
+    /** A share, as in {@code 85 %}. */
+    static String share(final long ppm) {
+        return BigDecimal.valueOf(ppm)
+                        .divide(BigDecimal.valueOf(PPM_PER_PERCENT))
+                        .stripTrailingZeros()
+                        .toPlainString() + " %";
+    }
+
+    /** Loads with as many decimals as it takes to tell them apart, one at least and four at most. */
+    public static int decimals(final List<Double> loads) {
+        for (int decimals = 1; decimals < 4; decimals++) {
+            final int d = decimals;
+            final long shown =
+                    loads.stream().map(load -> load(load, d)).distinct().count();
+            if (shown == loads.stream().distinct().count()) {
+                return decimals;
+            }
+        }
+        return 4;
+    }
+
+    public static String load(final double load, final int decimals) {
+        return String.format(Locale.ROOT, "%." + decimals + "f %%", 100 * load);
+    }
+
+    static String name(final RebuildHeadroom.Level level) {
+        return level.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The domain of a place that is kept for. */
+    static String domain(final RebuildHeadroom.Level level, final Place place) {
+        return switch (level) {
+            case NONE -> "nothing";
+            case CHUNK -> "chunk " + place.chunk();
+            case NODE -> "node " + node(place);
+            case BRICK ->
+                place.brick().isEmpty() ? "node " + node(place) : "brick " + place.brick() + " of rack " + place.rack();
+            case RACK -> "rack " + place.rack() + " of zone " + place.zone();
+        };
+    }
+
+    /** Where anything is stored, as in {@code ; if chunk 7 is lost, about 28 % of it can be rebuilt; 96 GiB more on other nodes makes it all}. */
+    public static String loss(final Headroom headroom) {
+        final Place largest = headroom.largest();
+        if (largest == null) {
+            return "";
+        }
+        final String lost = "; if " + domain(headroom.level(), largest) + " is lost, ";
+        if (headroom.missingBytes() == 0) {
+            return lost + "all of it can be rebuilt";
+        }
+        final long percent = PERCENT * (headroom.rebuiltBytes() >> 10) / Math.max(1, headroom.heldBytes() >> 10);
+        return lost + (percent == 0 ? "nothing" : "about " + percent + " %") + " of it can be rebuilt; "
+                + Text.bytes(headroom.missingBytes()) + " more on other nodes makes it all";
+    }
+
+    static boolean canRelease(final HeldBack held) {
+        return held.health() == Health.HEALTHY
+                && (held.isMaintenance() || held.isSubHealth() || held.adminState() == AdminState.REMOVING);
+    }
+
+    /** As in {@code ending the maintenance of node n3}. */
+    static String release(final HeldBack held) {
+        final List<String> ways = new ArrayList<>();
+        if (held.isMaintenance()) {
+            ways.add("ending the maintenance of node " + nodeOf(held));
+        }
+        if (held.isSubHealth()) {
+            ways.add("ending the isolation of chunk " + held.chunk());
+        }
+        if (held.adminState() == AdminState.REMOVING) {
+            ways.add("cancelling the removal of chunk " + held.chunk());
+        }
+        return String.join(" and ", ways);
+    }
+
+    static String releaseCommand(final HeldBack held) {
+        final List<String> commands = new ArrayList<>();
+        if (held.isMaintenance()) {
+            commands.add("stowage node maintenance " + held.node() + " off");
+        }
+        if (held.isSubHealth()) {
+            commands.add("stowage chunk isolate " + held.chunk() + " off");
+        }
+        if (held.adminState() == AdminState.REMOVING) {
+            commands.add("stowage chunk cancel-removal " + held.chunk());
+        }
+        return String.join("; ", commands);
+    }
+
+    /** Why each chunk takes nothing new, as in {@code chunk 5 is DISCONNECTED}. */
+    static String heldBack(final List<HeldBack> all) {
+        final int shown = Math.min(all.size(), 8);
+        return all.stream()
+                        .limit(shown)
+                        .map(held -> "chunk " + held.chunk() + " is " + state(held))
+                        .collect(Collectors.joining(", "))
+                + (all.size() > shown ? " and " + (all.size() - shown) + " more" : "");
+    }
+
+    /** Maintenance is named whatever else holds: a node that reboots is silent too. */
+    private static String state(final HeldBack held) {
+        final String own = held.adminState() != AdminState.IN_USE
+                ? held.adminState().name()
+                : held.health() != Health.HEALTHY ? held.health().name() : "";
+        if (held.isMaintenance()) {
+            return (own + " on node " + nodeOf(held) + " in maintenance").strip();
+        }
+        return own.isEmpty() ? "isolated" : own;
+    }
+
+    private static String nodeOf(final HeldBack held) {
+        return held.nodeName().isEmpty() ? String.valueOf(held.node()) : held.nodeName();
+    }
+}

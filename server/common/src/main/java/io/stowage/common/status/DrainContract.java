@@ -1,0 +1,276 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.codecs.Feasibility;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.Moves;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the server says about emptying a set of chunks: whether it can be done, how far it is, and what is left afterwards. */
+public final class DrainContract {
+    private static final long WHOLE_PPM = 1_000_000;
+
+    private final Fleet fleet;
+    private final Collection<Integer> chunks;
+    private final List<DrainRow> rows;
+    private final List<DrainShortfallRow> shortfalls;
+    private final Optional<String> lack;
+    private final boolean isByNode;
+
+    private DrainContract(
+            final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks, final boolean areAll) {
+        this.fleet = fleet;
+        this.chunks = List.copyOf(chunks);
+        final boolean isSteered = Moves.areSteered(state);
+        // To the server an empty set is that of all chunks which leave.
+        final Collection<Integer> named = areAll ? List.of() : chunks;
+        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(named) : List.of();
+        shortfalls = rows.stream().anyMatch(row -> row.lessSpread() || !row.feasible())
+                ? state.moves().drainShortfall(named)
+                : List.of();
+        isByNode = MinSpread.isNode(state.config());
+        lack = isSteered
+                ? rows.stream()
+                        .filter(row -> !row.feasible())
+                        .min(Comparator.comparing(this::feasibility))
+                        .map(this::lack)
+                : new RoomToLeave(state, fleet, Set.copyOf(chunks)).lack();
+    }
+
+    /** Below level 3 of the rules it knows only what is lacking, by sums. */
+    public static DrainContract of(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
+        return new DrainContract(state, fleet, chunks, false);
+    }
+
+    /** Of all chunks that are being removed, which the question need not list. */
+    static DrainContract ofAll(final BlockingQueries state, final Fleet fleet, final Collection<Integer> leaving) {
+        return new DrainContract(state, fleet, leaving, true);
+    }
+
+    /** What is lacking, and what helps; none where it is feasible. */
+    public Optional<String> lack() {
+        return lack;
+    }
+
+    public Feasibility feasibility() {
+        if (lack.isEmpty()) {
+            return Feasibility.YES;
+        }
+        return rows.isEmpty() || rows.stream().anyMatch(row -> feasibility(row) == Feasibility.NO)
+                ? Feasibility.NO
+                : Feasibility.NOT_KNOWN;
+    }
+
+    private Feasibility feasibility(final DrainRow row) {
+        if (row.feasible()) {
+            return Feasibility.YES;
+        }
+        return shortfallOf(row).anyMatch(each -> each.feasibility() == Feasibility.NOT_KNOWN)
+                ? Feasibility.NOT_KNOWN
+                : Feasibility.NO;
+    }
+
+    public long leftBytes() {
+        return rows.stream().mapToLong(DrainRow::leftBytes).sum();
+    }
+
+    public long startBytes() {
+        return rows.stream().mapToLong(DrainRow::startBytes).sum();
+    }
+
+    /** Pools are emptied side by side, so the slowest tells the end. */
+    public long soonestMs() {
+        return latestMs() == 0
+                ? 0
+                : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
+    }
+
+    /** 0: not known. */
+    public long latestMs() {
+        return lack.isPresent() || rows.stream().anyMatch(row -> row.leftBytes() > 0 && row.latestMs() == 0)
+                ? 0
+                : rows.stream().mapToLong(DrainRow::latestMs).max().orElse(0);
+    }
+
+    public String time() {
+        if (feasibility() == Feasibility.NOT_KNOWN) {
+            return "not known";
+        }
+        return lack.isPresent() ? "without end, until there is room" : MoveWords.range(soonestMs(), latestMs());
+    }
+
+    /** What an operator should know although it is feasible. */
+    public List<String> warnings() {
+        return rows.stream()
+                .filter(row -> row.feasible() && row.lessSpread() && row.leftBytes() > 0)
+                .map(row -> "in " + where(row) + ' ' + lessSpread(row))
+                .toList();
+    }
+
+    /** Sentences for a question; empty where nothing is to be moved. */
+    public String brief() {
+        return leftBytes() == 0
+                ? ""
+                : " To move: " + Text.bytes(leftBytes()) + "; time: " + time() + '.'
+                        + rows.stream()
+                                .filter(row -> row.feasible() && row.leftBytes() > 0)
+                                .map(row -> " Afterwards in " + where(row) + ' ' + losable(row) + '.')
+                                .collect(Collectors.joining());
+    }
+
+    /** As in {@code 8 chunks on n1, n2}. */
+    String what() {
+        return Text.count(chunks.size(), "chunk")
+                + (chunks.isEmpty()
+                        ? ""
+                        : " on "
+                                + Lines.some(chunks.stream()
+                                        .map(chunk -> fleet.nodeName(fleet.nodeOf(chunk)))
+                                        .distinct()
+                                        .toList()));
+    }
+
+    public void addTo(final Lines lines) {
+        lines.gap().add("drain", what());
+        if (rows.isEmpty()) {
+            lines.add("feasible", lack.map(text -> "no: " + text).orElse("yes"));
+        }
+        rows.forEach(row -> addTo(lines, row));
+    }
+
+    private void addTo(final Lines lines, final DrainRow row) {
+        lines.add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
+                .add(
+                        "feasible",
+                        switch (feasibility(row)) {
+                            case YES -> "yes";
+                            case NOT_KNOWN -> "not known: " + lack(row);
+                            default -> "no: " + lack(row);
+                        })
+                .add(
+                        "to move",
+                        row.leftBytes() == 0
+                                ? "nothing"
+                                : Text.bytes(row.leftBytes()) + " in " + Text.count(row.segments(), "segment")
+                                        + (row.storedBytes() < row.leftBytes()
+                                                ? ", which store " + Text.bytes(row.storedBytes())
+                                                : ""));
+        if (row.runningMs() > 0 && row.startBytes() > 0) {
+            lines.add(
+                    "progress",
+                    MoveWords.progress(row.startBytes() - row.leftBytes(), row.leftBytes())
+                            + (row.leftBytes() == 0 ? "" : " in " + Text.duration(row.runningMs())));
+        }
+        if (row.feasible()) {
+            lines.add("time", row.leftBytes() == 0 ? "" : MoveWords.range(row.soonestMs(), row.latestMs()))
+                    .add(
+                            "then",
+                            "the fullest chunk is " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " full; "
+                                    + losable(row))
+                    .add("spread", row.lessSpread() ? lessSpread(row) : "");
+        }
+    }
+
+    public List<Map<String, @Nullable Object>> json() {
+        return rows.stream()
+                .map(row -> Json.object(
+                        "pool", row.pool(),
+                        "name", fleet.poolName(row.pool()),
+                        "tier", row.tier(),
+                        "feasible", row.feasible(),
+                        "feasibility", feasibility(row),
+                        "missingBytes", row.missingBytes(),
+                        "places", row.places(),
+                        "widest", row.widest(),
+                        "startBytes", row.startBytes(),
+                        "leftBytes", row.leftBytes(),
+                        "storedBytes", row.storedBytes(),
+                        "segments", row.segments(),
+                        "runningMs", row.runningMs(),
+                        "idleMs", row.idleMs(),
+                        "soonestMs", row.soonestMs(),
+                        "latestMs", row.latestMs(),
+                        "lessSpread", row.lessSpread(),
+                        "spreadMissingBytes", spreadMissingBytes(row),
+                        "fullestAfterPpm", row.fullestAfterPpm(),
+                        "roomAfterBytes", row.roomAfterBytes(),
+                        "losableAfter",
+                                Json.object(
+                                        "chunks",
+                                        row.losableChunks(),
+                                        "nodes",
+                                        row.losableNodes(),
+                                        "racks",
+                                        row.losableRacks(),
+                                        "zones",
+                                        row.losableZones())))
+                .toList();
+    }
+
+    /** What a drain that is not feasible lacks, and what helps. */
+    private String lack(final DrainRow row) {
+        final String where = where(row);
+        final boolean isUnknown = feasibility(row) == Feasibility.NOT_KNOWN;
+        if (isUnknown && row.places() >= row.widest()) {
+            return "the chunks that stay in " + where + " may lack up to " + Text.bytes(row.missingBytes())
+                    + " of free space, depending on where the segments are; to be sure, first add disks"
+                    + (isByNode ? " to the smallest nodes" : "") + ", or delete data";
+        }
+        if (row.places() < Math.max(1, row.widest())) {
+            return where + (row.widest() == 0 ? "" : " has extents of " + Text.count(row.widest(), "segment") + ", and")
+                    + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk")
+                    + "; first add a disk"
+                    + (isByNode ? " on a node that is not one of these" : "")
+                    + ", bring back what is silent, or end a maintenance";
+        }
+        return "the chunks that stay in " + where + " lack room for " + Text.bytes(row.missingBytes())
+                + "; first add disks, or delete data"
+                + (isByNode && row.places() == row.widest()
+                        ? ". Each of its " + row.places()
+                                + " nodes must hold a segment of every extent, so add them to the smallest, or on a further node"
+                        : "");
+    }
+
+    private String where(final DrainRow row) {
+        return "pool " + fleet.poolName(row.pool()) + " (" + row.tier() + " tier)";
+    }
+
+    private String lessSpread(final DrainRow row) {
+        final long missingBytes = spreadMissingBytes(row);
+        return "extents of " + Text.count(row.widest(), "segment") + " will be less spread: "
+                + (missingBytes > 0
+                        ? "the racks or zones of these chunks lack about " + Text.bytes(missingBytes)
+                                + " of free space; add disks there to keep the spread"
+                        : "over " + Text.count(row.racks(), "rack") + " in " + Text.count(row.zones(), "zone"));
+    }
+
+    private long spreadMissingBytes(final DrainRow row) {
+        return shortfallOf(row).mapToLong(DrainShortfallRow::missingBytes).sum();
+    }
+
+    private Stream<DrainShortfallRow> shortfallOf(final DrainRow row) {
+        return shortfalls.stream().filter(each -> each.pool() == row.pool() && each.tier() == row.tier());
+    }
+
+    private static String losable(final DrainRow row) {
+        final String ways =
+                HeadroomWords.ways(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
+        return ways.isEmpty()
+                ? "not all of a lost chunk could be rebuilt"
+                : "free space suffices to rebuild " + ways + HeadroomWords.inTurn(row.losableChunks());
+    }
+}

@@ -1,0 +1,184 @@
+package io.stowage.common.status;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceState;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.Missing;
+import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolRoom;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.ServerDisk;
+import io.stowage.server.health.SurvivalWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code health}, {@code status}, {@code recover status} and {@code rebalance status} say, from one look at the state and in pieces that a page can lay out. */
+public final class Glance {
+    private final BlockingQueries state;
+    private final Observation seen;
+    private final Observation withFleet;
+
+    /** The state does not know which members run, so their answers are given. */
+    public Glance(final BlockingQueries state, final List<MemberAnswer> members) {
+        this.state = state;
+        seen = Observation.of(state, members);
+        withFleet = seen.withFleet(state);
+    }
+
+    /** That of {@code health}. */
+    public Diagnosis diagnosis() {
+        return Diagnosis.inFull(seen);
+    }
+
+    /** The JSON of {@code status}. */
+    public Object status() {
+        return StatusPage.page(state, seen).json();
+    }
+
+    public ClusterStatus counts() {
+        return seen.status();
+    }
+
+    /** With all chunks and nodes. */
+    public Fleet fleet() {
+        return withFleet.fleet();
+    }
+
+    /** Of each tier of each pool: what new data may take, what the data survives, and what the free space could rebuild. */
+    public List<Map<String, @Nullable Object>> pools() {
+        return seen.headroom().stream().map(this::pool).toList();
+    }
+
+    private Map<String, @Nullable Object> pool(final HeadroomRow row) {
+        final Fill fill = Fill.of(row, seen.fleet());
+        final boolean isRefusing =
+                ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
+        final Optional<PoolSafety> safety = seen.safety().pool(row.pool(), row.tier());
+        final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
+        if (isRefusing) {
+            room.addFirst(StatusPage.REFUSING);
+        } else if (row.newBytes() == 0) {
+            room.addFirst(PoolRoom.taken(row));
+        }
+        seen.thinRoom(row).ifPresent(thin -> room.add("but " + thin.taken() + ": " + thin.why()));
+        return Json.object(
+                "name",
+                row.name(),
+                "tier",
+                row.tier(),
+                "newBytes",
+                isRefusing ? 0 : row.newBytes(),
+                "fill",
+                fill.json(),
+                "room",
+                room,
+                "holdsData",
+                row.allocatedBytes() > 0,
+                "losable",
+                HeadroomWords.losableWays(row),
+                "loss",
+                HeadroomWords.rebuild(row, seen),
+                "survives",
+                safety.map(SurvivalWords::brief).orElse(""),
+                "survival",
+                safety.map(SafetyJson::pool).orElse(null));
+    }
+
+    /** Missing segments whose extents may lose no other one. */
+    public long atRisk() {
+        return seen.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+    }
+
+    /** The rebuild, the drains, spread repair and balance, as far as they have work. */
+    public List<Map<String, @Nullable Object>> moves() {
+        final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
+        if (Missing.of(seen).segments() > 0) {
+            final Recovery recovery = Recovery.of(state, withFleet);
+            moves.add(move(
+                    "Rebuild",
+                    recovery.timeLeft(),
+                    0,
+                    0,
+                    "to rebuild: " + recovery.missingByRedundancy(),
+                    Text.count(seen.steering().repositions(), "reposition") + " running"));
+        }
+        final List<ChunkRow> leaving = fleet().chunks().stream()
+                .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
+                .toList();
+        if (!leaving.isEmpty()) {
+            final DrainContract drain = DrainContract.ofAll(
+                    state, fleet(), leaving.stream().map(ChunkRow::chunk).toList());
+            final long movedBytes = Math.max(0, drain.startBytes() - drain.leftBytes());
+            moves.add(move(
+                    "Drain",
+                    drain.leftBytes() == 0 && drain.startBytes() > 0 ? "none" : drain.time(),
+                    movedBytes,
+                    drain.leftBytes(),
+                    drain.what(),
+                    movedBytes + drain.leftBytes() == 0 ? "" : MoveWords.progress(movedBytes, drain.leftBytes()),
+                    drain.lack().orElse("")));
+        }
+        seen.safety().pools().stream()
+                .filter(pool -> pool.poorlySpread() > 0)
+                .map(PoolSafety::row)
+                .forEach(row -> moves.add(move(
+                        "Spread repair"
+                                + (seen.safety().pools().size() > 1 ? " of " + seen.place(row.pool(), row.tier()) : ""),
+                        "",
+                        0,
+                        0,
+                        SurvivalWords.progress(row),
+                        SurvivalWords.repair(row.repair()))));
+        seen.moves().pools().stream()
+                .filter(row -> row.state() != BalanceState.EVEN)
+                .forEach(row -> moves.add(balance(row)));
+        return moves;
+    }
+
+    private Map<String, @Nullable Object> balance(final BalanceRow row) {
+        final long leftBytes = row.toMoveBytes() + row.underWayBytes();
+        final boolean runs = row.state() == BalanceState.RUNNING;
+        return move(
+                "Balance" + (seen.moves().pools().size() > 1 ? " of " + seen.place(row.pool(), row.tier()) : ""),
+                runs ? MoveWords.range(row.soonestMs(), row.latestMs()) : "",
+                row.movedBytes(),
+                leftBytes,
+                MoveWords.progress(row.movedBytes(), leftBytes),
+                runs ? "" : MoveWords.why(row));
+    }
+
+    private static Map<String, @Nullable Object> move(
+            final String name,
+            final String timeLeft,
+            final long movedBytes,
+            final long leftBytes,
+            final String... words) {
+        return Json.object(
+                "name", name,
+                "timeLeft", timeLeft,
+                "movedBytes", movedBytes,
+                "leftBytes", leftBytes,
+                "words", Stream.of(words).filter(each -> !each.isEmpty()).toList());
+    }
+
+    /** As {@code chunk list} has it: {@code DISCONNECTED REMOVING}. */
+    public static String stateOf(final ChunkRow chunk) {
+        return Usage.state(chunk);
+    }
+}

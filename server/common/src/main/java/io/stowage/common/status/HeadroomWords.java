@@ -1,0 +1,142 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.FailureDomain;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolRoom;
+import io.stowage.server.health.WorstLoss;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What the free space of a pool could rebuild, and what it still takes, in words. None of this says what the data survives. */
+public final class HeadroomWords {
+    private static final String INDENT = "          ";
+
+    private HeadroomWords() {}
+
+    /** The lines of the status on one tier of a pool, without their head.
+     *
+     * @param loss          the worst one; null: the server is too old to tell.
+     * @param isMore        whether something is lost or silent already.
+     * @param isUnprotected whether some extent there survives no failure.
+     */
+    static List<String> of(
+            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
+        final List<String> lines = new ArrayList<>(rebuild(row, loss, isMore, isUnprotected));
+        lines.add(loss == null ? kept(row) : PoolRoom.taken(row));
+        return lines;
+    }
+
+    /** What the free space could rebuild, and what would become of the worst loss where not all of it can be rebuilt. */
+    public static List<String> rebuild(final HeadroomRow row, final Observation seen) {
+        return rebuild(
+                row,
+                seen.worstLoss(row),
+                seen.hasUnreachableChunks(),
+                seen.safety().isUnprotected(row));
+    }
+
+    private static List<String> rebuild(
+            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
+        if (row.allocatedBytes() == 0) {
+            return List.of("nothing is stored yet");
+        }
+        final String losable = losable(row, isMore, isUnprotected);
+        if (loss == null || loss.isWhole() || row.chunks() < 2) {
+            return List.of(losable);
+        }
+        return PoolRoom.isLosable(row) ? List.of(losable, loss.text(isMore)) : List.of(loss.text(isMore));
+    }
+
+    /** How many extents fit, and what room of a host has no partners. */
+    static String stranded(final UsableRoomRow row, final String node) {
+        final String fitting = INDENT + Text.count(row.extentsOfThree(), "extent") + " of 3 replicas fit, or "
+                + Text.count(row.extentsOfTwo()) + " of 2";
+        return row.strandedNode() == 0
+                ? fitting
+                : fitting + "; " + Text.bytes(row.strandedThere()) + " on " + node + " cannot be used: it takes "
+                        + Text.bytes(row.missingBytes()) + " more on other nodes";
+    }
+
+    /** As in {@code 1 rack} and {@code 7 nodes}, the largest kind first. */
+    static List<String> losableWays(final HeadroomRow row) {
+        final List<String> ways = new ArrayList<>();
+        add(ways, row.losableZones(), "zone");
+        add(ways, row.losableRacks(), "rack");
+        if (row.bricks() < row.nodes()) {
+            add(ways, row.losableBricks(), "brick");
+        }
+        add(ways, row.losableNodes(), "node");
+        add(ways, row.losableChunks(), "chunk");
+        return ways;
+    }
+
+    public static String losable(final HeadroomRow row, final boolean isMore, final boolean isUnprotected) {
+        final List<String> ways = losableWays(row);
+        if (!ways.isEmpty()) {
+            return "free space suffices for " + (isMore ? ways.getFirst().replaceFirst(" ", " more ") : ways.getFirst())
+                    + join(ways) + inTurn(row.losableChunks());
+        }
+        if (row.chunks() == 0) {
+            return "no chunk takes segments: nothing that is lost can be rebuilt";
+        }
+        if (row.chunks() == 1) {
+            return "one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere";
+        }
+        return isUnprotected
+                ? "free space cannot restore extents that survive no failure"
+                : "not even one chunk could be rebuilt: without one of the " + Text.count(row.chunks())
+                        + " too few are left for the widest extent, or too little free space";
+    }
+
+    /** Keeps a figure above 1 from being read as failures at once. */
+    static String inTurn(final int losableChunks) {
+        return losableChunks > 1 ? ", each rebuilt before the next fails" : "";
+    }
+
+    /** As in {@code 1 rack, 7 nodes or 9 chunks}; empty where all are 0. */
+    static String ways(final int zones, final int racks, final int nodes, final int chunks) {
+        final List<String> ways = new ArrayList<>();
+        add(ways, zones, "zone");
+        add(ways, racks, "rack");
+        add(ways, nodes, "node");
+        add(ways, chunks, "chunk");
+        return ways.isEmpty() ? "" : ways.getFirst() + join(ways);
+    }
+
+    private static void add(final List<String> ways, final int count, final String one) {
+        if (count > 0) {
+            ways.add(Text.count(count, one));
+        }
+    }
+
+    /** All but the first, as in {@code , 7 nodes or 9 chunks}. */
+    private static String join(final List<String> ways) {
+        final StringBuilder joined = new StringBuilder();
+        for (int i = 1; i < ways.size(); i++) {
+            joined.append(i == ways.size() - 1 ? " or " : ", ").append(ways.get(i));
+        }
+        return joined.toString();
+    }
+
+    /** Of a server that keeps the whole room of a domain, or nothing. */
+    private static String kept(final HeadroomRow row) {
+        final String left = "new data may still take " + Text.bytes(row.newBytes());
+        if (row.kept() != FailureDomain.NONE) {
+            return "kept for a rebuild of the largest " + name(row.kept()) + ": " + Text.bytes(row.keptBytes()) + "; "
+                    + left;
+        }
+        return row.configured() == FailureDomain.NONE
+                ? "nothing is kept for a rebuild (REBUILD_HEADROOM is NONE); " + left
+                : "nothing is kept for a rebuild: without the largest " + name(row.configured())
+                        + " too few are left for the widest extent; " + left;
+    }
+
+    private static String name(final FailureDomain domain) {
+        return domain.name().toLowerCase(Locale.ROOT);
+    }
+}

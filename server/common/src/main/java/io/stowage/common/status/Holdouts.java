@@ -1,0 +1,134 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.HolderRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Blocker;
+import io.stowage.server.health.Blockers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The extent managers that leaving chunks wait for, and what keeps them. */
+public final class Holdouts {
+    private static final int NAMED_MAX = 3;
+
+    private final Map<Integer, HolderRow> holders = new TreeMap<>();
+    private final List<Integer> holding;
+    private final Blockers blockers;
+
+    public Holdouts(final BlockingQueries state, final Collection<Integer> chunks) {
+        final Set<Integer> set = Set.copyOf(chunks);
+        holding = (set.isEmpty() ? List.<SpaceRow>of() : state.space())
+                .stream()
+                        .filter(row -> set.contains(row.chunk()) && holdsAnything(row))
+                        .map(SpaceRow::chunk)
+                        .distinct()
+                        .toList();
+        for (final int chunk : holding) {
+            state.holders(chunk).forEach(row -> holders.merge(row.em(), row, Holdouts::sum));
+        }
+        blockers = Blockers.of(state);
+    }
+
+    /** Segments, or reservations for some. */
+    public static boolean holdsAnything(final SpaceRow row) {
+        return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() > 0;
+    }
+
+    /** The chunks that are not empty. */
+    public List<Integer> holding() {
+        return holding;
+    }
+
+    public boolean isEmpty() {
+        return holders.isEmpty();
+    }
+
+    /** As in {@code extent manager 21 (12 segments), 22 (3 segments, silent for 50 s)}. */
+    public String text() {
+        return "extent manager "
+                + holders.values().stream().limit(NAMED_MAX).map(this::text).collect(Collectors.joining(", "))
+                + (holders.size() > NAMED_MAX ? " and " + (holders.size() - NAMED_MAX) + " more" : "");
+    }
+
+    /** What no waiting mends; a line stays the same while its cause lasts. */
+    public List<String> remedies() {
+        return blockers()
+                .filter(blocker -> !blocker.passes())
+                .map(Holdouts::remedy)
+                .toList();
+    }
+
+    public void addTo(final Lines lines) {
+        lines.add("waits for", isEmpty() ? "" : text())
+                .add(
+                        "helps",
+                        blockers()
+                                .sorted(Comparator.comparing(Blocker::cause))
+                                .map(Holdouts::remedy)
+                                .toList());
+    }
+
+    public List<Map<String, @Nullable Object>> blockersJson() {
+        return blockers()
+                .map(blocker -> Json.object(
+                        "em",
+                        blocker.em(),
+                        "cause",
+                        blocker.cause(),
+                        "detail",
+                        blocker.detail(),
+                        "hint",
+                        blocker.remedy()))
+                .toList();
+    }
+
+    public List<Map<String, @Nullable Object>> json() {
+        return holders.values().stream()
+                .map(row -> Json.object(
+                        "em", row.em(),
+                        "segments", row.segments(),
+                        "reservedBytes", row.reservedBytes(),
+                        "silentMs", blockers.silentMs(row.em())))
+                .toList();
+    }
+
+    private String text(final HolderRow row) {
+        final List<String> parts = new ArrayList<>();
+        if (row.segments() > 0) {
+            parts.add(Text.count(row.segments(), "segment"));
+        }
+        if (row.reservedBytes() > 0) {
+            parts.add(Text.bytes(row.reservedBytes()) + " reserved");
+        }
+        blockers.find(row.em(), row.segments() > 0)
+                .ifPresent(blocker -> parts.add(blocker.detail().replace("has been silent", "silent")));
+        return row.em() + " (" + String.join(", ", parts) + ')';
+    }
+
+    private Stream<Blocker> blockers() {
+        return holders.values().stream().flatMap(row -> blockers.find(row.em(), row.segments() > 0).stream());
+    }
+
+    private static String remedy(final Blocker blocker) {
+        return blocker.text() + "; " + blocker.remedy();
+    }
+
+    private static HolderRow sum(final HolderRow one, final HolderRow other) {
+        return new HolderRow(
+                one.em(),
+                one.segments() + other.segments(),
+                one.reservedBytes() + other.reservedBytes(),
+                Math.min(one.narrowest(), other.narrowest()));
+    }
+}

@@ -1,0 +1,188 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.scenario.EngineTarget;
+import io.stowage.scenario.ScenarioRunner;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.WorstLoss;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a pool still takes once some chunks are gone. An engine in this process finds it by the same rules: it is told the cluster's settings, and of the chunks that
+ * stay, which are empty there, or hold what they are to hold.
+ */
+public final class PoolWithout {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Fleet fleet;
+    private final List<ConfigRow> config;
+    private final List<ChunkRow> left;
+
+    public PoolWithout(final Fleet fleet, final List<ConfigRow> config, final int pool, final Set<Integer> gone) {
+        this.fleet = fleet;
+        this.config = config;
+        left = fleet.chunks().stream()
+                .filter(chunk -> chunk.pool() == pool
+                        && !gone.contains(chunk.chunk())
+                        && chunk.adminState() == AdminState.IN_USE
+                        && chunk.health() != Health.LOST)
+                .toList();
+    }
+
+    /** The chunks that stay. */
+    List<ChunkRow> left() {
+        return left;
+    }
+
+    /** What the removal of a chunk would put an end to: a clause for each tier that would take no new data any more. */
+    public static List<String> warnings(final BlockingOperator operator, final int chunk) {
+        return warnings(operator, Set.of(chunk));
+    }
+
+    /** The same of several chunks. */
+    public static List<String> warnings(final BlockingOperator operator, final Set<Integer> chunks) {
+        if (operator.rules().level() < RulesLevel.V0_3) {
+            return List.of();
+        }
+        final Fleet fleet = Fleet.of(operator);
+        final List<ChunkRow> gone =
+                chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
+        final List<String> warnings = new ArrayList<>();
+        for (final HeadroomRow room : operator.headroom()) {
+            final WorstLoss loss =
+                    WorstLoss.of(room, operator.worstLosses(), fleet, MinSpread.isNode(operator.config()));
+            final boolean isTouched =
+                    gone.stream().anyMatch(chunk -> chunk.pool() == room.pool() && capacity(chunk, room.tier()) > 0);
+            if (isTouched && room.newBytes() > 0 && loss != null) {
+                final String warning = new PoolWithout(fleet, operator.config(), room.pool(), chunks)
+                        .warning(room, loss.loss().widest(), gone.size() == 1 ? "this chunk is" : "these chunks are");
+                if (!warning.isEmpty()) {
+                    warnings.add(warning);
+                }
+            }
+        }
+        return warnings;
+    }
+
+    private String warning(final HeadroomRow room, final int widest, final String subject) {
+        final long fillableBytes = fillable(room.tier(), Math.max(1, widest));
+        if (fillableBytes > room.allocatedBytes()) {
+            return "";
+        }
+        return "the pool takes no new data on its " + room.tier() + " tier once " + subject + " gone: "
+                + (fillableBytes == 0
+                        ? "too few nodes are left for extents of " + Text.count(widest, "segment")
+                        : "it holds " + Text.bytes(room.allocatedBytes()) + ", and " + Text.bytes(fillableBytes)
+                                + " are usable then");
+    }
+
+    /** How much new data may fill in all; 0: an extent finds too few nodes. */
+    private long fillable(final Tier tier, final int widest) {
+        final HeadroomRow room = headroom(tier, widest, Map.of());
+        return room == null ? 0 : room.newBytes();
+    }
+
+    /**
+     * What the tier could take and lose if its chunks held so many bytes, by their ids.
+     *
+     * @return null: an extent finds too few nodes.
+     */
+    public @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
+        final int count = Math.max(Limits.small().chunks(), left.size());
+        final Limits limits = new Limits(count, 3 * count, 1, count, 1, count, count, count);
+        try (EngineTarget engine = new EngineTarget(limits, false)) {
+            final ScenarioRunner runner = new ScenarioRunner(engine);
+            config.stream()
+                    .filter(ConfigRow::changed)
+                    .forEach(row -> runner.runLine(
+                            Json.line(Json.object("command", "setConfig", "key", row.key(), "value", row.value()))));
+            final List<Map<String, @Nullable Object>> held = new ArrayList<>();
+            for (int i = 0; i < left.size(); i++) {
+                register(runner, left.get(i), i + 1, tier);
+                final long bytes = heldBytes.getOrDefault(left.get(i).chunk(), 0L);
+                if (bytes > 0) {
+                    held.add(Json.object(
+                            "chunk", i + 1, "tier", tier, "provision", "THICK", "segments", 1, "bytes", bytes));
+                }
+            }
+            runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":1}");
+            final String granted = runner.runLine("{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,"
+                    + "\"items\":[{\"tier\":\"" + tier + "\",\"provision\":\"THICK\",\"extents\":1,\"segmentBytes\":1,"
+                    + "\"replicas\":" + widest + "}]}");
+            if (!isOk(granted)
+                    || (!held.isEmpty()
+                            && !isOk(runner.runLine(Json.line(
+                                    Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
+                return null;
+            }
+            return queries(engine).headroom().stream()
+                    .filter(row -> row.tier() == tier)
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
+
+    private static boolean isOk(final String reply) {
+        return JSON.readTree(reply).path("result").asString("").equals("OK");
+    }
+
+    private static BlockingQueries queries(final EngineTarget engine) {
+        return BlockingQueries.over((frame, length) -> {
+            new CommandHeaderEncoder()
+                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                    .clusterHigh(engine.clusterHigh())
+                    .clusterLow(engine.clusterLow())
+                    .role(Role.OPERATOR);
+            return engine.exchange(frame, length);
+        });
+    }
+
+    private void register(final ScenarioRunner runner, final ChunkRow chunk, final int id, final Tier tier) {
+        final NodeRow node = Objects.requireNonNull(fleet.node(chunk.node()), "asked for after its chunks");
+        runner.runLine(Json.line(Json.object(
+                "command", "registerNode",
+                "name", node.name(),
+                "dataIp", node.dataIp(),
+                "zone", node.zone(),
+                "rack", node.rack(),
+                "brick", node.brick())));
+        runner.runLine(Json.line(Json.object("command", "registerChunk", "ip", chunk.ip(), "port", chunk.port())));
+        runner.runLine(Json.line(Json.object(
+                "command",
+                "keepAlive",
+                "chunk",
+                id,
+                "incarnation",
+                1,
+                "fence",
+                "none",
+                "tiers",
+                Map.of(tier.name(), Map.of("total", capacity(chunk, tier))))));
+    }
+
+    static long capacity(final ChunkRow chunk, final Tier tier) {
+        return tier == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes();
+    }
+}

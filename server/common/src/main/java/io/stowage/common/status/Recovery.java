@@ -1,0 +1,226 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ObstacleRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Health;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Missing;
+import io.stowage.server.health.Observation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the recovery of a cluster is.
+ *
+ * @param ems      what each extent manager misses.
+ * @param obstacles extent managers that have lost data, or are silent.
+ * @param known    what is missing, with what they do not speak of.
+ * @param steering with what runs.
+ * @param slots    that all living chunks have.
+ */
+public record Recovery(
+        List<RecoveryRow> ems,
+        List<ObstacleRow> obstacles,
+        Missing known,
+        SteeringStatus steering,
+        long slots,
+        long held) {
+    /** Beyond the bound that all slots set where none is ever idle: what it took in the worst of the scenarios that are measured. */
+    private static final double WORST = 1.2;
+
+    /** Asks for what is not known yet. */
+    public static Recovery of(final BlockingQueries operator, final Observation seen) {
+        final List<Integer> alive = seen.withFleet(operator).fleet().chunks().stream()
+                .filter(chunk -> chunk.health() == Health.HEALTHY)
+                .map(ChunkRow::chunk)
+                .toList();
+        final Map<Integer, Integer> slots = operator.slots();
+        final long limit = operator.config().stream()
+                .filter(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK)
+                .findFirst()
+                .orElseThrow()
+                .value();
+        return new Recovery(
+                seen.recovery(),
+                seen.obstacles(),
+                Missing.of(seen),
+                seen.steering(),
+                alive.size() * limit,
+                alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
+    }
+
+    /** In one line: what is missing, what runs, and how long it takes. */
+    public String brief() {
+        return (missing() == 0 ? "nothing missing" : Text.count(missing(), "segment") + " missing") + ", "
+                + Text.count(steering.repositions(), "reposition") + " running"
+                + (missing() == 0 ? "" : "; time left: " + timeLeft());
+    }
+
+    private long sum(final ToLongFunction<RecoveryRow> figure) {
+        return ems.stream().mapToLong(figure).sum();
+    }
+
+    private long missing() {
+        return known.segments();
+    }
+
+    /** If no slot were ever idle; 0: not known. */
+    long leastMs() {
+        return slots == 0 || missing() == 0
+                ? 0
+                : Math.ceilDiv(sum(RecoveryRow::slotsNeeded) * steering.repositionMs(), slots);
+    }
+
+    /** The last ones may begin only when the others end. */
+    long mostMs() {
+        return leastMs() == 0 ? 0 : Math.round(WORST * leastMs()) + steering.repositionMs();
+    }
+
+    public Page page(final Diagnosis diagnosis) {
+        final Map<String, @Nullable Object> json = Json.object(
+                "missing",
+                missing(),
+                "missingAtRisk",
+                sum(RecoveryRow::missingAtRisk),
+                "missingOneLeft",
+                sum(RecoveryRow::missingOneLeft),
+                "missingMoreLeft",
+                sum(RecoveryRow::missingMoreLeft),
+                "missingUntold",
+                known.untold(),
+                "running",
+                steering.repositions(),
+                "repositionMs",
+                steering.repositionMs(),
+                "slots",
+                slots,
+                "slotsHeld",
+                held,
+                "slotsNeeded",
+                sum(RecoveryRow::slotsNeeded),
+                "waitingForSlot",
+                sum(RecoveryRow::waitingForSlot),
+                "waitingForSpace",
+                sum(RecoveryRow::waitingForSpace),
+                "leastMs",
+                leastMs(),
+                "mostMs",
+                mostMs(),
+                "unrecoverable",
+                unrecoverable(),
+                "silentEms",
+                silent().stream()
+                        .map(row -> Json.object(
+                                "em", row.em(), "silentMs", row.silentMs(), "slotsBackInMs", row.slotsBackInMs()))
+                        .toList());
+        json.putAll(diagnosis.page());
+        return Page.of(json, text(diagnosis));
+    }
+
+    private String text(final Diagnosis diagnosis) {
+        final List<String> lines = new ArrayList<>();
+        lines.add("missing   " + (missing() == 0 ? "nothing" : missingByRedundancy() + known.neglect()));
+        lines.add("running   " + Text.count(steering.repositions(), "reposition")
+                + (steering.repositionMs() == 0 ? "" : ", " + seconds(steering.repositionMs()) + " each on average")
+                + "; " + Text.count(held) + " of " + Text.count(slots, "slot") + " taken");
+        if (sum(RecoveryRow::waitingForSlot) + sum(RecoveryRow::waitingForSpace) > 0) {
+            lines.add("waiting   " + Text.count(sum(RecoveryRow::waitingForSlot)) + " for a free slot, "
+                    + Text.count(sum(RecoveryRow::waitingForSpace))
+                    + " for space, a separate domain or a chunk to read from");
+        }
+        if (unrecoverable() > 0) {
+            lines.add("lost      " + Text.count(unrecoverable(), "segment")
+                    + " cannot be rebuilt from what is left, unless LOST chunks come back");
+        }
+        silent().forEach(row -> lines.add("silent    extent manager " + row.em() + ", for "
+                + Text.duration(row.silentMs()) + ": " + whatItHoldsUp(row)));
+        if (missing() > 0) {
+            lines.add("time left " + timeLeft());
+        }
+        if (!diagnosis.findings().isEmpty()) {
+            StatusPage.addHealth(lines, diagnosis);
+        }
+        return String.join("\n", lines);
+    }
+
+    private long unrecoverable() {
+        return obstacles.stream().mapToLong(ObstacleRow::unrecoverable).sum();
+    }
+
+    /** Silent extent managers that hold something up: others, or their own segments. */
+    private List<ObstacleRow> silent() {
+        return obstacles.stream()
+                .filter(row -> known.silent().stream().anyMatch(em -> em.em() == row.em()))
+                .toList();
+    }
+
+    private long of(final ObstacleRow obstacle, final ToLongFunction<RecoveryRow> figure) {
+        return ems.stream()
+                .filter(row -> row.em() == obstacle.em())
+                .mapToLong(figure)
+                .sum();
+    }
+
+    private String whatItHoldsUp(final ObstacleRow row) {
+        final List<String> parts = new ArrayList<>();
+        if (row.slotsBackInMs() != 0) {
+            final long repositions = of(row, RecoveryRow::repositions);
+            parts.add("the slots of its "
+                    + (repositions == 0 ? "sinks and elevates" : Text.count(repositions, "reposition")) + " come back "
+                    + (row.slotsBackInMs() < 0
+                            ? "only with it, with level 3 of the rules, or by 'stowage em remove " + row.em()
+                                    + "' if it is gone for good"
+                            : "in " + Text.duration(row.slotsBackInMs())));
+        }
+        known.absent().stream()
+                .filter(em -> em.em() == row.em())
+                .forEach(em -> parts.add("nobody rebuilds its " + Text.count(em.segments(), "missing segment")));
+        return parts.isEmpty() ? "nobody would rebuild its segments" : String.join("; ", parts);
+    }
+
+    String missingByRedundancy() {
+        final List<String> parts = new ArrayList<>();
+        add(parts, sum(RecoveryRow::missingAtRisk), "may lose no other one");
+        add(parts, sum(RecoveryRow::missingOneLeft), "may lose one more");
+        add(parts, sum(RecoveryRow::missingMoreLeft), "may lose several more");
+        return Text.count(missing(), "segment") + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
+    }
+
+    private static void add(final List<String> parts, final long count, final String extents) {
+        if (count > 0) {
+            parts.add(Text.count(count) + " of extents that " + extents);
+        }
+    }
+
+    String timeLeft() {
+        if (sum(RecoveryRow::waitingForSpace) >= Math.max(1, sum(RecoveryRow::missing))) {
+            return "without end: all of them wait for space, a separate domain or a chunk to read from";
+        }
+        if (slots == 0) {
+            return "without end: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
+        }
+        if (!known.absent().isEmpty()) {
+            return "not known while an extent manager is silent";
+        }
+        if (sum(RecoveryRow::missing) == 0) {
+            return "not known before an extent manager begins";
+        }
+        return steering.repositionMs() == 0
+                ? "not known before the first reposition has ended"
+                : Text.duration(leastMs()) + " to " + Text.duration(mostMs());
+    }
+
+    private static String seconds(final long ms) {
+        return Text.latency(ms * 1_000_000);
+    }
+}

@@ -1,0 +1,87 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Tier;
+import io.stowage.common.text.Text;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.server.health.Fleet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether the chunks that stay can take what others hold. By sums, for servers below level 3 of the rules, which cannot be asked. */
+final class RoomToLeave {
+    private static final long WHOLE_PPM = 1_000_000;
+
+    private final Fleet fleet;
+    private final Set<Integer> leaving;
+    private final List<ConfigRow> config;
+    private final List<SpaceRow> space;
+
+    RoomToLeave(final BlockingQueries operator, final Fleet fleet, final Set<Integer> leaving) {
+        this.fleet = fleet;
+        this.leaving = leaving;
+        config = operator.config();
+        space = operator.space();
+    }
+
+    private record PoolTier(int pool, Tier tier) {}
+
+    /** What is lacking, and what helps. */
+    Optional<String> lack() {
+        return space.stream()
+                .filter(row -> leaving.contains(row.chunk()) && (row.segments() > 0 || row.allocated() > 0))
+                .map(this::placeOf)
+                .distinct()
+                .flatMap(place -> lack(place).stream())
+                .findFirst();
+    }
+
+    private Optional<String> lack(final PoolTier place) {
+        final List<SpaceRow> rows =
+                space.stream().filter(row -> placeOf(row).equals(place)).toList();
+        final long heldBytes = rows.stream().mapToLong(SpaceRow::allocated).sum();
+        final long limitPpm = limitPpm(rows);
+        final long limitBytes = new PoolWithout(fleet, config, place.pool(), leaving)
+                .left().stream()
+                        .mapToLong(chunk -> ConfigTable.share(PoolWithout.capacity(chunk, place.tier()), limitPpm))
+                        .sum();
+        return limitBytes >= heldBytes
+                ? Optional.empty()
+                : Optional.of("pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier) holds "
+                        + Text.bytes(heldBytes)
+                        + ", and the chunks that stay take " + Text.bytes(limitBytes)
+                        + "; first add disks, or delete data, for "
+                        + Text.bytes(heldBytes - limitBytes));
+    }
+
+    /** How full a copy may make a chunk: a rebuild may use more of it than a move. */
+    private long limitPpm(final List<SpaceRow> rows) {
+        final List<SpaceRow> moved = rows.stream()
+                .filter(row ->
+                        leaving.contains(row.chunk()) && !FleetSearch.isDead(FleetSearch.chunk(fleet, row.chunk())))
+                .toList();
+        if (moved.isEmpty()) {
+            return WHOLE_PPM - setting(ConfigKey.HEADROOM_PROTECT_PPM);
+        }
+        final boolean isThin = moved.stream().anyMatch(row -> row.thinNominal() > 0);
+        return Math.min(
+                WHOLE_PPM - setting(ConfigKey.HEADROOM_NEW_PPM),
+                isThin ? setting(ConfigKey.THIN_WATERMARK_PPM) : WHOLE_PPM);
+    }
+
+    private PoolTier placeOf(final SpaceRow row) {
+        return new PoolTier(fleet.poolOf(row.chunk()), row.tier());
+    }
+
+    private long setting(final ConfigKey key) {
+        return config.stream()
+                .filter(row -> row.key() == key)
+                .mapToLong(ConfigRow::value)
+                .findFirst()
+                .orElseThrow();
+    }
+}

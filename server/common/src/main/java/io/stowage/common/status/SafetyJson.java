@@ -1,0 +1,71 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.common.text.Json;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.DomainLevel;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What the data survives, for programs. */
+public final class SafetyJson {
+    private SafetyJson() {}
+
+    /** The fields that {@code status} and {@code top} add. */
+    public static Map<String, @Nullable Object> of(final DataSafety safety) {
+        final StopLock lock = safety.stopLock();
+        return Json.object(
+                "survival",
+                pools(safety.pools()),
+                "spreadUnreported",
+                safety.unreported().stream()
+                        .map(em -> Json.object("em", em.em(), "state", em.state(), "ageMs", em.ageMs()))
+                        .toList(),
+                "stopLock",
+                lock == null
+                        ? null
+                        : Json.object("holder", lock.holder(), "leftMs", lock.leftMs(), "nodes", lock.nodes()));
+    }
+
+    public static List<Map<String, @Nullable Object>> pools(final List<PoolSafety> pools) {
+        return pools.stream().map(SafetyJson::pool).toList();
+    }
+
+    /** One tier of a pool. {@code survives} is null where nothing can be claimed; the counts are those of the current reports. */
+    public static Map<String, @Nullable Object> pool(final PoolSafety pool) {
+        final SpreadRow row = pool.row();
+        return Json.object(
+                "pool", row.pool(),
+                "name", pool.name(),
+                "tier", row.tier(),
+                "known", row.known(),
+                "survives",
+                        pool.survives(DomainLevel.CHUNK).isEmpty()
+                                ? null
+                                : byLevel(level -> pool.survives(level).orElseThrow()),
+                "extents", pool.extents(),
+                "dependOnOne", byLevel(pool::dependOnOne),
+                "unreadable", row.unreadable(),
+                "degraded", row.degraded(),
+                "movesDone", row.movesDone(),
+                "movesWaiting", row.movesWaiting(),
+                "movesRefused", row.movesRefused(),
+                "repair", row.repair(),
+                "ageMs", row.ageMs(),
+                "text", SurvivalWords.statement(pool));
+    }
+
+    private static Map<String, Number> byLevel(final Function<DomainLevel, Number> figure) {
+        final Map<String, Number> json = new LinkedHashMap<>();
+        for (final DomainLevel level : DomainLevel.values()) {
+            json.put(level.noun() + 's', figure.apply(level));
+        }
+        return json;
+    }
+}

@@ -1,0 +1,221 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.RulesStatus;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Tier;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Printable;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.ServerDisk;
+import io.stowage.server.health.SurvivalWords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The health and space of a cluster, as {@code stowage status} and the console show them. */
+public final class StatusPage {
+    static final String REFUSING = "none is given out until the server's own disk has room again";
+
+    private static final int BAR_WIDTH = 30;
+    private static final int WIDTH = 80;
+
+    /** Columns of the word that begins a line. */
+    private static final int HEAD = 10;
+
+    private StatusPage() {}
+
+    public static Page page(final BlockingQueries operator, final Observation seen) {
+        final ClusterStatus status = seen.status();
+        final List<HeadroomRow> headroom = seen.headroom();
+        final List<UsableRoomRow> usable = operator.usableRoom();
+        final RulesStatus rules = operator.rules();
+        final Diagnosis diagnosis = Diagnosis.of(seen);
+        final int maintained = status.isolated() == 0
+                ? 0
+                : seen.fleet().nodes().stream()
+                        .filter(NodeRow::maintenance)
+                        .mapToInt(NodeRow::chunks)
+                        .sum();
+        final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, seen.losses(), rules);
+        json.putAll(diagnosis.page());
+        json.putAll(SafetyJson.of(seen.safety()));
+        json.put("maintenance", maintained);
+        json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
+        json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
+        json.put(
+                "balancing",
+                balancing(seen).stream()
+                        .map(row -> Json.object(
+                                "pool",
+                                row.pool(),
+                                "tier",
+                                row.tier(),
+                                "movedBytes",
+                                row.movedBytes(),
+                                "leftBytes",
+                                row.toMoveBytes() + row.underWayBytes()))
+                        .toList());
+        return Page.of(json, text(seen, stranded(operator, usable), rules, diagnosis, maintained));
+    }
+
+    private static List<BalanceRow> balancing(final Observation seen) {
+        return seen.moves().pools().stream()
+                .filter(row -> row.state() == BalanceState.RUNNING)
+                .toList();
+    }
+
+    /** Free room of no use, where it is worth a word: in the order of the headroom's rows. */
+    private static List<String> stranded(final BlockingQueries operator, final List<UsableRoomRow> usable) {
+        final List<NodeRow> nodes =
+                usable.stream().allMatch(row -> row.strandedNode() == 0) ? List.of() : operator.nodes();
+        return usable.stream()
+                .map(row -> HeadroomWords.stranded(
+                        row,
+                        nodes.stream()
+                                .filter(node -> node.node() == row.strandedNode())
+                                .map(NodeRow::name)
+                                .findFirst()
+                                .orElse("node " + row.strandedNode())))
+                .toList();
+    }
+
+    private static String text(
+            final Observation seen,
+            final List<String> stranded,
+            final RulesStatus rules,
+            final Diagnosis diagnosis,
+            final int maintained) {
+        final ClusterStatus s = seen.status();
+        final ServerDisk fullDisk = ServerDisk.full(seen).orElse(null);
+        final boolean isRefusing = fullDisk != null && fullDisk.refusesCommands();
+        final List<HeadroomRow> headroom = isRefusing ? List.of() : seen.headroom();
+        final List<String> lines = new ArrayList<>();
+        lines.add("cluster   " + s.clusterId());
+        addHealth(lines, diagnosis);
+        lines.add("chunks    " + chunks(s, maintained));
+        lines.add(
+                "topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
+                        + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
+                        + (s.topologyStable()
+                                ? ""
+                                : "; changed lately (no fault: balance, spread repair and new capabilities of daemons wait for it to settle)"));
+        lines.add("clients   " + Text.count(s.ems(), "extent manager"));
+        addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
+        if (s.performanceBytes() > 0) {
+            addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
+        }
+        addSurvival(lines, seen.safety());
+        if (fullDisk != null) {
+            lines.add(
+                    isRefusing
+                            ? "room      " + REFUSING
+                            : "room      is given out only while the members' own disks last");
+        }
+        for (int i = 0; i < headroom.size(); i++) {
+            final HeadroomRow row = headroom.get(i);
+            final List<String> rebuild = HeadroomWords.of(
+                    row,
+                    seen.worstLoss(row),
+                    seen.hasUnreachableChunks(),
+                    seen.safety().isUnprotected(row));
+            lines.add("rebuild   " + label(row.name(), row.tier(), headroom.size()) + rebuild.getFirst());
+            rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(HEAD) + line));
+            seen.thinRoom(row)
+                    .ifPresent(thin -> lines.add(" ".repeat(HEAD) + "but " + thin.taken() + ": " + thin.why()));
+            if (i < stranded.size() && !stranded.get(i).isEmpty()) {
+                lines.add(stranded.get(i));
+            }
+        }
+        for (final BalanceRow row : balancing(seen)) {
+            lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "")
+                    + BalancePage.progress(row));
+        }
+        final StopLock lock = seen.safety().stopLock();
+        if (lock != null) {
+            lines.add("stop lock held by "
+                    + (lock.holder().isEmpty() ? "an unnamed operator" : Printable.of(lock.holder())) + " for another "
+                    + Text.duration(lock.leftMs()) + "; keeps " + Text.count(lock.nodes(), "node") + " in maintenance");
+        }
+        lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
+                + Instant.ofEpochMilli(s.timeMs()));
+        lines.add("rules     " + rules(rules));
+        return lines.stream()
+                .map(line -> Text.wrap(line.substring(0, HEAD), line.substring(HEAD), WIDTH))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static void addSurvival(final List<String> lines, final DataSafety safety) {
+        safety.pools().stream()
+                .filter(pool -> !pool.isEmpty())
+                .forEach(pool -> lines.add("survives  "
+                        + label(pool.name(), pool.row().tier(), safety.pools().size())
+                        + SurvivalWords.statement(pool)));
+    }
+
+    /** Names the tier of a pool where the cluster has several. */
+    public static String label(final String pool, final Tier tier, final int count) {
+        return count > 1 ? "pool " + pool + ", " + tier + ": " : "";
+    }
+
+    /** Of what is amiss, only what there is. */
+    private static String chunks(final ClusterStatus s, final int maintained) {
+        return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
+                + " in service" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
+                + some(maintained, "in maintenance") + some(s.isolated() - maintained, "isolated")
+                + some(s.removing(), "removing");
+    }
+
+    private static String some(final long count, final String state) {
+        return count > 0 ? ", " + Text.count(count) + ' ' + state : "";
+    }
+
+    /** Whoever holds a level back runs an older program, or was told to hold it. */
+    private static String rules(final RulesStatus rules) {
+        final String level = "level " + rules.level();
+        if (rules.level() >= rules.newestLevel()) {
+            return level;
+        }
+        final String held;
+        if (rules.heldBy().isEmpty()) {
+            held = "it is about to rise";
+        } else if (rules.heldBy().contains(RulesStatus.ALONE)) {
+            held = "held by upgrade.level = hold";
+        } else {
+            held = "held by "
+                    + rules.heldBy().stream().map(place -> "member " + place).collect(Collectors.joining(", "))
+                    + " (an older program, or upgrade.level = hold)";
+        }
+        return level + "; this version knows level " + rules.newestLevel() + ", " + held;
+    }
+
+    /** The level, and each finding in a line of its own; 'health' tells the rest. */
+    static void addHealth(final List<String> lines, final Diagnosis diagnosis) {
+        lines.add("health    " + diagnosis.level()
+                + (diagnosis.findings().isEmpty() ? "" : "; 'stowage health' tells whom it concerns and what helps"));
+        diagnosis.findings().forEach(finding -> lines.add("          " + finding.text()));
+    }
+
+    private static Fill fill(final Observation seen, final Tier tier) {
+        return Fill.of(seen.headroom(), seen.fleet(), row -> row.tier() == tier);
+    }
+
+    private static void addFill(final List<String> lines, final String head, final Fill fill) {
+        lines.add(head + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());
+        lines.add(" ".repeat(HEAD) + fill.raw());
+    }
+}

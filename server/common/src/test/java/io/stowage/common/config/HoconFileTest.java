@@ -1,0 +1,104 @@
+package io.stowage.common.config;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.common.text.ToolException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Configuration files as editors and systems leave them. */
+class HoconFileTest {
+    private static final String TEXT = "# Halle Z\u00FCrich\nagent {\n  zone = \"Z\u00FCrich\"\n  chunks = 7\n}\n";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    static Stream<Arguments> forms() {
+        return Stream.of(
+                Arguments.of("as we write it", TEXT, UTF_8),
+                Arguments.of("with a mark, as some editors do", "\uFEFF" + TEXT, UTF_8),
+                Arguments.of("as Notepad's 'Unicode'", "\uFEFF" + TEXT, UTF_16LE),
+                Arguments.of("big-endian", "\uFEFF" + TEXT, UTF_16BE),
+                Arguments.of("in UTF-16 without a mark", TEXT, UTF_16LE),
+                Arguments.of("with the line ends of Windows", TEXT.replace("\n", " \r\n"), UTF_8),
+                Arguments.of("with those of old Macs", TEXT.replace('\n', '\r'), UTF_8),
+                Arguments.of("with blanks that do not break", TEXT.replace(' ', '\u00A0'), UTF_8));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("forms")
+    void shouldReadAFileAsMeant(final String form, final String text, final Charset charset) throws IOException {
+        final Path file = Files.write(directory.resolve("stowage.conf"), text.getBytes(charset));
+
+        assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("Z\u00FCrich");
+        assertThat(HoconFile.read(file).getInt("agent.chunks")).isEqualTo(7);
+    }
+
+    @Test
+    void shouldNameTheLineThatIsInAnotherCodePage() throws IOException {
+        final Path file = Files.write(
+                directory.resolve("stowage.conf"),
+                TEXT.replace("Halle Z\u00FCrich", "").getBytes(ISO_8859_1));
+
+        assertThatThrownBy(() -> HoconFile.read(file))
+                .isInstanceOf(ToolException.class)
+                .hasMessage("the configuration file " + file
+                        + " cannot be read: line 3 is not in UTF-8; save the text as UTF-8");
+    }
+
+    @Test
+    void shouldSayWhatAWordProcessorDid() throws IOException {
+        final Path file = Files.writeString(
+                directory.resolve("stowage.conf"), "agent.chunks = 7\nserver.endpoint = \u201Clocalhost:1\u201D\n");
+
+        assertThatThrownBy(() -> HoconFile.read(file))
+                .isInstanceOf(ToolException.class)
+                .hasMessageStartingWith("the configuration file is not well formed: " + file + ": 2: ")
+                .hasMessageEndingWith("; the quotes in that line are typographic, write \"");
+    }
+
+    @Test
+    void shouldReadWhatAFileIncludes() throws IOException {
+        Files.writeString(directory.resolve("site.conf"), "agent { zone = east, rack = r1 }");
+        Files.createDirectory(directory.resolve("more"));
+        Files.writeString(directory.resolve("more/all.conf"), "include \"../site\"\nlimits.nodes = 3");
+        final Path file =
+                Files.writeString(directory.resolve("stowage.conf"), "include \"more/all.conf\"\nagent.rack = r2");
+
+        assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("east");
+        assertThat(HoconFile.read(file).getString("agent.rack")).isEqualTo("r2");
+        assertThat(HoconFile.read(file).getInt("limits.nodes")).isEqualTo(3);
+    }
+
+    @Test
+    void shouldReadEachFileInTheFormOfItsName() throws IOException {
+        Files.writeString(directory.resolve("site.properties"), "server.endpoint=localhost:1");
+        final Path file =
+                Files.writeString(directory.resolve("main.properties"), "include \"site\"\nagent { chunks = 7 }");
+
+        assertThat(HoconFile.read(file).getString("server.endpoint")).isEqualTo("localhost:1");
+        assertThat(HoconFile.read(file).getInt("agent.chunks")).isEqualTo(7);
+    }
+
+    @Test
+    void shouldRefuseAFileThatIncludesItself() throws IOException {
+        final Path file = Files.writeString(directory.resolve("stowage.conf"), "include \"stowage\"");
+
+        assertThatThrownBy(() -> HoconFile.read(file))
+                .isInstanceOf(ToolException.class)
+                .hasMessage("the configuration file " + file + " includes itself");
+    }
+}

@@ -1,0 +1,218 @@
+package io.stowage.common.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.WorstLoss;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an operator reads of what a pool could rebuild, and of what it still takes. */
+class HeadroomWordsTest {
+    private static final long GIB = 1L << 30;
+    private static final int NODES = 4;
+
+    /** Four nodes of a chunk of 1000 GiB, half full, but for what a test changes. */
+    private long allocatedGib = 2_000;
+
+    private long newGib = 1_600;
+    private long keptGib = 200;
+    private int nodes = NODES;
+    private int losable = 1;
+    private FailureDomain configured = FailureDomain.CHUNK;
+
+    private HeadroomRow room() {
+        return new HeadroomRow(
+                1_000 * GIB * nodes,
+                allocatedGib * GIB,
+                (newGib + keptGib) * GIB,
+                keptGib * GIB,
+                newGib * GIB,
+                1,
+                nodes,
+                nodes,
+                nodes,
+                nodes,
+                1,
+                losable,
+                losable,
+                losable,
+                losable,
+                0,
+                Tier.CAPACITY,
+                keptGib == 0 ? FailureDomain.NONE : configured,
+                configured,
+                "default");
+    }
+
+    private static LossRow loss(final long heldGib, final long rebuiltGib, final long missingGib) {
+        return loss(heldGib, rebuiltGib, missingGib, FailureDomain.CHUNK);
+    }
+
+    private static LossRow loss(
+            final long heldGib, final long rebuiltGib, final long missingGib, final FailureDomain domain) {
+        return new LossRow(heldGib * GIB, rebuiltGib * GIB, missingGib * GIB, 3, 3, domain, 1, Tier.CAPACITY);
+    }
+
+    private static Fleet fleet(final int nodes) {
+        return new Fleet(
+                IntStream.rangeClosed(1, nodes)
+                        .mapToObj(id -> new ChunkRow(
+                                id,
+                                id,
+                                1,
+                                "10.0.0." + id,
+                                10_201,
+                                AdminState.IN_USE,
+                                Health.HEALTHY,
+                                Isolation.NONE,
+                                1,
+                                1,
+                                1_000 * GIB,
+                                0,
+                                0,
+                                0,
+                                0))
+                        .toList(),
+                IntStream.rangeClosed(1, nodes)
+                        .mapToObj(id -> new NodeRow(id, "n" + id, "10.0.0." + id, "z1", "r" + id, "", 1, false, 0))
+                        .toList(),
+                List.of());
+    }
+
+    private List<String> words(final LossRow loss, final boolean isMore) {
+        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes), true), isMore, false);
+    }
+
+    @Test
+    void shouldSayWhatCanBeLostAndHowFarThePoolMayBeFilled() {
+        assertThat(words(loss(500, 500, 0), false))
+                .containsExactly(
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
+                        "new data may still take 1.6 TiB; the rest is left for rebuilds");
+    }
+
+    @Test
+    void shouldSayHowMuchOfALossCanBeRebuiltAndWhichRoomIsMissing() {
+        losable = 0;
+        allocatedGib = 3_560;
+        newGib = 40;
+
+        assertThat(words(loss(890, 300, 590), false))
+                .containsExactly(
+                        "if chunk 3 (n3:10201) is lost, about 33 % of it can be rebuilt; 590 GiB more on other nodes makes it all",
+                        "new data may still take 40 GiB; the rest is left for rebuilds");
+        assertThat(words(loss(890, 0, 990), true).getFirst())
+                .isEqualTo(
+                        "if chunk 3 (n3:10201) is lost too, nothing of it can be rebuilt; 990 GiB more on other nodes makes it all");
+    }
+
+    /** A chunk may be lost, and what the operator asked for may not. */
+    @ParameterizedTest
+    @CsvSource({"NODE, node n3", "BRICK, node n3", "RACK, rack r3 of zone z1"})
+    void shouldNameTheDomainThatIsConfigured(final FailureDomain domain, final String name) {
+        configured = domain;
+
+        assertThat(words(loss(900, 450, 450, domain), false))
+                .startsWith(
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
+                        "if " + name
+                                + " is lost, about 50 % of it can be rebuilt; 450 GiB more on other nodes makes it all");
+    }
+
+    @Test
+    void shouldSayThatThreeNodesNeedAFourth() {
+        nodes = 3;
+        losable = 0;
+        allocatedGib = 1_500;
+        newGib = 1_350;
+        keptGib = 0;
+
+        assertThat(words(loss(500, 0, 1_500), false))
+                .containsExactly(
+                        "if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, and each needs a node of its own",
+                        "new data may still take 1.3 TiB");
+        // Of four nodes one is lost: what it held is rebuilt on the three others.
+        assertThat(words(loss(500, 0, 500), true).getFirst())
+                .startsWith("if a chunk is lost too, it can be rebuilt only on a further node: ");
+    }
+
+    @Test
+    void shouldSayThatTheLossOfARackLeavesTooFewNodes() {
+        configured = FailureDomain.RACK;
+        losable = 0;
+
+        assertThat(words(loss(1_000, 0, 2_000, FailureDomain.RACK), false).getFirst())
+                .startsWith("if rack r3 of zone z1 is lost, it can be rebuilt only on a further node: ");
+    }
+
+    /** The other chunks of its node take what a lost one held, and other nodes cannot. */
+    @Test
+    void shouldAskForRoomOnTheNodeWhereEachHasASegment() {
+        nodes = 3;
+        losable = 0;
+
+        assertThat(words(loss(800, 190, 610), false).getFirst())
+                .isEqualTo(
+                        "if chunk 3 (n3:10201) is lost, about 23 % of it can be rebuilt; 610 GiB more on its node, or a further node, makes it all");
+    }
+
+    @Test
+    void shouldSayWhyNewDataIsRefused() {
+        allocatedGib = 3_600;
+        newGib = 0;
+        assertThat(words(loss(900, 900, 0), false).getLast())
+                .isEqualTo("new data is refused: the rest is left for rebuilds");
+
+        keptGib = 0;
+        assertThat(words(loss(900, 900, 0), false).getLast())
+                .isEqualTo("new data is refused: too few nodes have room for an extent");
+    }
+
+    @Test
+    void shouldSayThatNothingIsLeftForRebuildsWhereThatIsWanted() {
+        configured = FailureDomain.NONE;
+        newGib = 1_800;
+        keptGib = 0;
+
+        assertThat(words(loss(500, 500, 0), false).getLast())
+                .isEqualTo("new data may still take 1.8 TiB; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
+    }
+
+    @Test
+    void shouldSayWhatOneNodeMeans() {
+        nodes = 1;
+        losable = 0;
+        allocatedGib = 500;
+
+        assertThat(words(loss(500, 0, 500), false).getFirst())
+                .isEqualTo("one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere");
+    }
+
+    @Test
+    void shouldNotSpeakOfLossesWhereNothingIsStored() {
+        allocatedGib = 0;
+
+        assertThat(words(loss(0, 0, 0), false).getFirst()).isEqualTo("nothing is stored yet");
+    }
+
+    @Test
+    void shouldSayWhatAnOlderServerKeeps() {
+        assertThat(HeadroomWords.of(room(), null, false, false))
+                .containsExactly(
+                        "free space suffices for 1 rack, 1 node or 1 chunk",
+                        "kept for a rebuild of the largest chunk: 200 GiB; new data may still take 1.6 TiB");
+    }
+}

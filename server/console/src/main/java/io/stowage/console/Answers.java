@@ -1,0 +1,31 @@
+package io.stowage.console;
+
+import io.stowage.common.text.Json;
+import io.stowage.server.http.Answer;
+
+/** Every answer of the console is made here, so that none lacks its policy. */
+final class Answers {
+    /** Nothing from another origin, no script or style within a page, no frame around it, and no HTML made of text but by lit-html. */
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self'; "
+                    + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html";
+
+    private Answers() {}
+
+    static Answer of(final int code, final String type, final String text) {
+        return Answer.compressed(code, type + "; charset=utf-8", text)
+                .with("Content-Security-Policy", POLICY)
+                .with("X-Content-Type-Options", "nosniff")
+                .with("Cross-Origin-Resource-Policy", "same-origin")
+                .with("Referrer-Policy", "no-referrer")
+                .with("Cache-Control", "no-store");
+    }
+
+    static Answer json(final int code, final Object value) {
+        return of(code, "application/json", Json.page(value) + '\n');
+    }
+
+    static Answer error(final int code, final String message) {
+        return json(code, Json.object("error", message));
+    }
+}

@@ -1,0 +1,36 @@
+package io.stowage.console;
+
+import io.stowage.server.HostContext;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.admin.HostView;
+import io.stowage.server.http.Route;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The console's paths. None of them changes anything. */
+public final class Console {
+    private Console() {}
+
+    /**
+     * An admin port with the console of a host.
+     *
+     * @param admin null: there is none.
+     */
+    public static @Nullable AdminSettings on(final @Nullable AdminSettings admin, final HostContext<?> host) {
+        return admin == null ? null : admin.withPages(view -> routes(view, host, admin.version()));
+    }
+
+    private static Map<String, Route> routes(final HostView view, final HostContext<?> host, final String version) {
+        final Map<String, Route> routes = new HashMap<>();
+        final Overviews overviews = new Overviews(new Survey(view, host, version));
+        routes.put("/", overviews.route(Overview::html));
+        routes.put("/console/overview.json", overviews.route(Overview::json));
+        routes.put("/console/health.json", overviews.route(Overview::health));
+        routes.put("/console/status.json", overviews.route(Overview::status));
+        routes.put("/console/question", new Questions(view, host).route());
+        final PageFiles files = new PageFiles();
+        PageFiles.NAMES.forEach(name -> routes.put("/console/" + name, Route.quick(request -> files.get(name))));
+        return routes;
+    }
+}

@@ -1,0 +1,80 @@
+package io.stowage.console;
+
+import io.stowage.common.text.Printable;
+import io.stowage.common.text.Text;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The HTML that a browser gets first: the whole verdict, which needs no script. {@code verdict.js} shows the same, and keeps it up to date. */
+final class FirstPage {
+    private FirstPage() {}
+
+    static String of(final Verdict verdict, final String about, final Instant time) {
+        return """
+            <!doctype html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>%s · Stowage</title>
+            <link rel="icon" href="data:,">
+            <link rel="stylesheet" href="console/console.css">
+            <script type="module" src="console/main.js"></script>
+            <body>
+            <div id="first" class="page">
+            <header class="top"><span class="brand">Stowage</span><span class="about">%s</span><span class="age">As of %s</span></header>
+            <main>
+            <section class="verdict card %s" aria-labelledby="verdict">
+            <div class="headline"><span class="sign" aria-hidden="true"></span><div><h1 id="verdict">%s</h1><p>%s</p></div></div>
+            %s</section>
+            <noscript><p class="dim">Reload for a newer verdict. Room, moves and the map need scripts.</p></noscript>
+            </main>
+            </div>
+            """.formatted(
+                        text(verdict.title()),
+                        text(about),
+                        time.truncatedTo(ChronoUnit.SECONDS),
+                        verdict.tone(),
+                        text(verdict.title()),
+                        text(verdict.lead()),
+                        each(verdict.items(), FirstPage::finding));
+    }
+
+    private static String finding(final Verdict.Item item) {
+        final String places = each(
+                        item.places(),
+                        place -> "<li>" + text(place.name() + (place.detail().isEmpty() ? "" : ": " + place.detail()))
+                                + "</li>")
+                + (item.more() == 0 ? "" : "<li>and " + Text.count(item.more()) + " more</li>");
+        return """
+            <article class="finding %s">
+            <h2><span class="tag">%s</span> <span>%s</span></h2>
+            <dl>%s
+            <dt>Effect</dt><dd>%s <span class="code">%s</span></dd>
+            <dt>What to do</dt><dd class="hint">%s</dd></dl>
+            </article>
+            """.formatted(
+                        item.tone(),
+                        item.label(),
+                        text(item.reason()),
+                        places.isEmpty() ? "" : "<dt>Where</dt><dd><ul class=\"places\">" + places + "</ul></dd>",
+                        text(item.effect()),
+                        item.code(),
+                        each(
+                                item.hint(),
+                                part -> part.isCommand()
+                                        ? "<span class=\"command\"><code>" + text(part.text()) + "</code></span>"
+                                        : text(part.text())));
+    }
+
+    private static <T> String each(final List<T> all, final Function<T, String> html) {
+        return all.stream().map(html).collect(Collectors.joining());
+    }
+
+    /** Only for what stands between tags: no name gets into an attribute. */
+    private static String text(final String words) {
+        return Printable.of(words).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+}

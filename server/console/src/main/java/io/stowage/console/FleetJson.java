@@ -1,0 +1,48 @@
+package io.stowage.console;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.common.status.Glance;
+import io.stowage.common.text.Json;
+import io.stowage.server.health.Fleet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** All nodes and chunks for the map, as rows without the names of their fields: ten thousand are sent every few seconds. {@code fleet.js} reads them. */
+final class FleetJson {
+    private FleetJson() {}
+
+    static Map<String, @Nullable Object> of(final Fleet fleet) {
+        return Json.object(
+                "pools",
+                fleet.pools().stream()
+                        .map(pool -> List.of(pool.pool(), pool.name()))
+                        .toList(),
+                "nodes",
+                fleet.nodes().stream()
+                        .map(node -> List.of(
+                                node.node(),
+                                fleet.nodeName(node.node()),
+                                node.dataIp(),
+                                node.zone(),
+                                node.rack(),
+                                node.brick()))
+                        .toList(),
+                "chunks",
+                fleet.chunks().stream().map(FleetJson::row).toList());
+    }
+
+    private static List<Object> row(final ChunkRow chunk) {
+        return List.of(
+                chunk.chunk(),
+                chunk.node(),
+                chunk.port(),
+                chunk.pool(),
+                Glance.stateOf(chunk),
+                chunk.lastKeepAliveMs(),
+                chunk.capacityBytes(),
+                chunk.capacityAllocated(),
+                chunk.performanceBytes(),
+                chunk.performanceAllocated());
+    }
+}

@@ -1,0 +1,68 @@
+package io.stowage.console;
+
+import static java.net.HttpURLConnection.HTTP_OK;
+
+import io.stowage.server.http.Answer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+
+/** The scripts and the style: a fixed list, each read from the class path when it is first asked for. Belongs to the thread of the port. */
+final class PageFiles {
+    private static final String LIBRARY = "lit-html.js";
+
+    static final List<String> NAMES = List.of(
+            LIBRARY,
+            "main.js",
+            "parts.js",
+            "server.js",
+            "verdict.js",
+            "tiles.js",
+            "fleet.js",
+            "map.js",
+            "place.js",
+            "whatif.js",
+            "refusals.js",
+            "console.css");
+
+    private static final Map<String, String> TYPES = Map.of("js", "text/javascript", "css", "text/css");
+
+    private final Map<String, Answer> read = new HashMap<>();
+
+    Answer get(final String name) {
+        return read.computeIfAbsent(
+                name,
+                first -> Answers.of(
+                        HTTP_OK,
+                        TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
+                        text(name.equals(LIBRARY) ? library() : name)));
+    }
+
+    /** A WebJar has its version in its paths. */
+    private static String library() {
+        final Properties jar = new Properties();
+        try {
+            jar.load(new StringReader(text("/META-INF/maven/org.webjars.npm/lit-html/pom.properties")));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return "/META-INF/resources/webjars/lit-html/" + jar.getProperty("version") + '/' + LIBRARY;
+    }
+
+    static String text(final String resource) {
+        try (InputStream stream = PageFiles.class.getResourceAsStream(resource)) {
+            if (stream == null) {
+                throw new IllegalStateException(resource + " is not on the class path");
+            }
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

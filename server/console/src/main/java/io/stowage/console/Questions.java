@@ -1,0 +1,95 @@
+package io.stowage.console;
+
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_OK;
+
+import io.stowage.client.StowageException;
+import io.stowage.common.explain.LastRefusals;
+import io.stowage.common.text.ToolException;
+import io.stowage.planner.WhatIf;
+import io.stowage.server.HostContext;
+import io.stowage.server.admin.HostView;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.http.Answer;
+import io.stowage.server.http.Request;
+import io.stowage.server.http.Route;
+import org.jspecify.annotations.Nullable;
+
+/** What takes seconds and an engine of its own: a what-if, the search for refusals, and the reasons of one. All share one path, and so one thread. */
+final class Questions {
+    /** A browser lets another origin send it only where the server has agreed, and this one never does. */
+    private static final String HEADER = "x-stowage-console";
+
+    private static final int MAX_WORDS_LENGTH = 200;
+
+    private final HostView view;
+    private final HostContext<?> host;
+    private @Nullable LastRefusals refusals;
+
+    Questions(final HostView view, final HostContext<?> host) {
+        this.view = view;
+        this.host = host;
+    }
+
+    Route route() {
+        return Route.costly(this::answer)
+                .unless(request -> isFromTheConsole(request)
+                        ? null
+                        : Answers.error(HTTP_FORBIDDEN, "only the console's own page may ask this"));
+    }
+
+    private static boolean isFromTheConsole(final Request request) {
+        final String site = request.header("sec-fetch-site");
+        return !request.header(HEADER).isEmpty() && (site.isEmpty() || site.equals("same-origin"));
+    }
+
+    private Answer answer(final Request request) {
+        try {
+            return Answers.json(
+                    HTTP_OK,
+                    switch (request.parameter("ask")) {
+                        case "plan" -> plan(request);
+                        case "refusals" -> search();
+                        case "explain" -> explain(request.parameter("position"));
+                        default -> throw new ToolException("ask for plan, refusals or explain");
+                    });
+        } catch (final ToolException | StowageException | IllegalArgumentException e) {
+            return Answers.error(HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Object plan(final Request request) {
+        final String obstacle = view.obstacle();
+        if (host instanceof ClusterMemberContext && !obstacle.isEmpty()) {
+            throw new ToolException("this member's state may be old: it waits for " + obstacle);
+        }
+        final WhatIf asked = WhatIf.of(
+                words(request, "add"), words(request, "drain"), words(request, "lose"), words(request, "grow"));
+        return view.another().read(asked::answer);
+    }
+
+    private static String words(final Request request, final String name) {
+        final String words = request.parameter(name);
+        if (words.length() > MAX_WORDS_LENGTH) {
+            throw new ToolException(
+                    "what to " + name + " has more than " + MAX_WORDS_LENGTH + " characters; ask by 'stowage plan'");
+        }
+        return words;
+    }
+
+    private Object search() {
+        refusals = LastRefusals.of(host.directory(), host.limits());
+        return refusals.json();
+    }
+
+    /** Only of what the last search found: so no caller chooses how much of the journal is applied. */
+    private Object explain(final String position) {
+        final Object explained =
+                refusals == null || !position.matches("\\d{1,18}") ? null : refusals.explain(Long.parseLong(position));
+        if (explained == null) {
+            throw new ToolException("that is not among the last refusals any more; look for them again");
+        }
+        return explained;
+    }
+}

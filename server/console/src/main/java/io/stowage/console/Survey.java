@@ -1,0 +1,121 @@
+package io.stowage.console;
+
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.common.status.Glance;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.HostContext;
+import io.stowage.server.admin.HostView;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Silence;
+import io.stowage.server.http.Answer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at the cluster through its host, and makes an overview of that. Belongs to one thread at a time. */
+final class Survey implements Supplier<Overview> {
+    private final HostView view;
+    private final String version;
+    private final HostContext<?> host;
+    private final @Nullable Members members;
+
+    Survey(final HostView view, final HostContext<?> host, final String version) {
+        this.version = version;
+        this.view = view;
+        this.host = host;
+        members = host instanceof ClusterMemberContext member ? new Members(member) : null;
+    }
+
+    @Override
+    public Overview get() {
+        // The state of a member without a leader may be any age. A server that stands alone has a finding for what it
+        // waits for.
+        final List<MemberAnswer> answers =
+                members == null || !view.obstacle().isEmpty() ? List.of() : members.answers();
+        final String obstacle = view.obstacle();
+        if (members != null && !obstacle.isEmpty()) {
+            final String why = members.name() + " waits for " + obstacle;
+            final Diagnosis diagnosis = members.withoutLeader(why);
+            final boolean isCutOff = diagnosis.findings().getFirst().code() == HealthCode.MEMBER_SILENT;
+            return unknown(diagnosis, isCutOff ? "This member is cut off" : "This member does not serve", why);
+        }
+        final long startNs = System.nanoTime();
+        try {
+            return view.read(state -> known(new Glance(state, answers), startNs));
+        } catch (final StowageException e) {
+            final String why = obstacle.isEmpty() ? String.valueOf(e.getMessage()) : "the server waits for " + obstacle;
+            return unknown(Silence.ofAll(List.of(), Set.of(), "", why), "This server does not serve", why);
+        }
+    }
+
+    private Overview known(final Glance glance, final long startNs) {
+        final Diagnosis diagnosis = glance.diagnosis();
+        final ClusterStatus counts = glance.counts();
+        final String about = Text.count(counts.chunks(), "chunk") + " on " + Text.count(counts.nodes(), "node") + " in "
+                + Text.count(counts.racks(), "rack")
+                + (counts.zones() > 1 ? " and " + Text.count(counts.zones(), "zone") : "")
+                + (members == null
+                        ? ""
+                        : "; seen by " + members.name() + (view.isLeading() ? ", which leads" : ", which follows"));
+        final Map<String, @Nullable Object> cluster = Json.object(
+                "id", counts.clusterId(),
+                "time", counts.timeMs(),
+                "pools", glance.pools(),
+                "atRisk", glance.atRisk(),
+                "moves", glance.moves(),
+                "fleet", FleetJson.of(glance.fleet()));
+        return overview(
+                Verdict.of(diagnosis, glance.fleet()),
+                about,
+                cluster,
+                diagnosis,
+                Answers.json(HTTP_OK, glance.status()),
+                startNs);
+    }
+
+    private Overview unknown(final Diagnosis diagnosis, final String title, final String why) {
+        final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE)
+                .headed(title, why + ". Until then it cannot tell how the cluster is.");
+        return overview(
+                verdict,
+                members == null ? "" : members.name(),
+                null,
+                diagnosis,
+                Answers.error(HTTP_UNAVAILABLE, why),
+                System.nanoTime());
+    }
+
+    private Overview overview(
+            final Verdict verdict,
+            final String about,
+            final @Nullable Object cluster,
+            final Diagnosis diagnosis,
+            final Answer status,
+            final long startNs) {
+        final Map<String, @Nullable Object> json = Json.object(
+                "verdict", verdict,
+                "about", about,
+                "version", version,
+                "directory", host.directory().toAbsolutePath(),
+                "cluster", cluster);
+        return new Overview(
+                Answers.of(HTTP_OK, "text/html", FirstPage.of(verdict, about, Instant.now())),
+                Answers.json(HTTP_OK, json),
+                Answers.json(HTTP_OK, diagnosis.page()),
+                status,
+                startNs,
+                System.nanoTime() - startNs);
+    }
+}

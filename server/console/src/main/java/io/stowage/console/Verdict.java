@@ -1,0 +1,127 @@
+package io.stowage.console;
+
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Concern;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A diagnosis as the page shows it. It judges nothing: it heads the findings, and takes their words apart.
+ *
+ * @param tone {@code ok}, {@code planned}, {@code warn} or {@code error}.
+ * @param lead the sentence under the title.
+ */
+public record Verdict(String tone, String title, String lead, List<Item> items) {
+    /** What an operator has begun, and what goes on by itself. */
+    private static final Set<HealthCode> PLANNED =
+            EnumSet.of(HealthCode.CHUNK_REMOVING, HealthCode.MAINTENANCE, HealthCode.NODE_MAINTENANCE);
+
+    private static final String PLANNED_TONE = "planned";
+
+    /** Nothing that a shell would read otherwise. */
+    private static final String COMMAND = "'(stowage [\\w .:%=/,-]+)'";
+
+    private static final int MAX_PLACES = 6;
+
+    /**
+     * A finding.
+     *
+     * @param places whom it concerns: the first few.
+     * @param more   how many places are left out.
+     * @param chunks ids of all chunks that it concerns, and of those on its nodes.
+     */
+    public record Item(
+            HealthCode code,
+            String tone,
+            String label,
+            String reason,
+            String effect,
+            List<Part> hint,
+            List<ConcernedPlace> places,
+            int more,
+            List<Integer> chunks) {}
+
+    /** A piece of a hint: words, or a command to copy. */
+    public record Part(String text, boolean isCommand) {}
+
+    static Verdict of(final Diagnosis diagnosis, final Fleet fleet) {
+        final List<Item> items = diagnosis.findings().stream()
+                .map(finding -> item(finding, fleet))
+                .toList();
+        final long urgent =
+                items.stream().filter(item -> !item.tone().equals(PLANNED_TONE)).count();
+        if (items.isEmpty()) {
+            return new Verdict("ok", "All well", "Every chunk is healthy and in use, and there is room.", items);
+        }
+        if (urgent == 0) {
+            return new Verdict(
+                    PLANNED_TONE, "Planned work is under way", "The cluster serves, and nothing else is wrong.", items);
+        }
+        return new Verdict(
+                diagnosis.level().toString(),
+                Text.count(urgent, "thing") + (urgent == 1 ? " needs you" : " need you"),
+                diagnosis.level() == Level.ERROR
+                        ? "Requests are refused now or will be soon, or data is at stake."
+                        : "The cluster serves, with less protection or room than it should have.",
+                items);
+    }
+
+    Verdict headed(final String otherTitle, final String otherLead) {
+        return new Verdict(tone, otherTitle, capital(otherLead), items);
+    }
+
+    private static Item item(final Finding finding, final Fleet fleet) {
+        final boolean isError = finding.level() == Level.ERROR;
+        final boolean isPlanned = !isError && PLANNED.contains(finding.code());
+        final List<ConcernedPlace> places = ConcernedPlace.of(finding.concerns(), fleet);
+        return new Item(
+                finding.code(),
+                isPlanned ? PLANNED_TONE : finding.level().toString(),
+                isPlanned ? "Planned" : isError ? "Error" : "Warning",
+                capital(finding.summary()),
+                Effects.of(finding.code()),
+                parts(finding),
+                places.stream().limit(MAX_PLACES).toList(),
+                Math.max(0, places.size() - MAX_PLACES),
+                ConcernedPlace.chunksOf(finding.concerns(), fleet));
+    }
+
+    /** A name may look like a command, as that of a pool in {@code pool 'stowage em remove 1' needs}: names are found first, and stay words. */
+    private static List<Part> parts(final Finding finding) {
+        final String hint = finding.hint();
+        final Stream<String> names = finding.concerns().stream()
+                .map(Concern::name)
+                .filter(name -> name.contains("'") && hint.contains(name))
+                .map(Pattern::quote);
+        final Matcher found = Pattern.compile(
+                        Stream.concat(names, Stream.of(COMMAND)).collect(Collectors.joining("|")))
+                .matcher(hint);
+        final List<Part> parts = new ArrayList<>();
+        int from = 0;
+        while (found.find()) {
+            if (found.group(1) != null) {
+                parts.add(new Part(hint.substring(from, found.start()), false));
+                parts.add(new Part(found.group(1), true));
+                from = found.end();
+            }
+        }
+        parts.add(new Part(hint.substring(from), false));
+        parts.set(0, new Part(capital(parts.getFirst().text()), false));
+        return parts;
+    }
+
+    private static String capital(final String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+}

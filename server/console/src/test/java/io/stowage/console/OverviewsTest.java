@@ -1,0 +1,66 @@
+package io.stowage.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.server.http.Answer;
+import io.stowage.server.http.Request;
+import io.stowage.server.http.Route;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Many open pages cost no more than one. */
+class OverviewsTest {
+    private static final Request REQUEST = new Request("GET", "/", "", Map.of());
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Overviews overviews = new Overviews(this::look, () -> this.nowNs);
+    private final Route html = overviews.route(Overview::html);
+    private final Route json = overviews.route(Overview::json);
+    private Runnable meanwhile = () -> {};
+    private long nowNs;
+    private long costNs;
+    private int looks;
+
+    @Test
+    void shouldLookOnceForAllWhoAskAndRestLongerWhereThatIsCostly() {
+        assertThat(html.atOnce().apply(REQUEST)).isNull();
+        for (int i = 0; i < 100; i++, nowNs += SECOND_NS / 10) {
+            ask(html);
+            ask(json);
+        }
+        assertThat(looks).isEqualTo(5);
+
+        costNs = SECOND_NS / 2;
+        ask(html);
+        nowNs += 5 * SECOND_NS;
+        assertThat(json.atOnce().apply(REQUEST)).isNotNull();
+        nowNs += SECOND_NS;
+        assertThat(json.atOnce().apply(REQUEST)).isNull();
+    }
+
+    @Test
+    void shouldGiveOthersTheLastLookWhileTheNextIsTakenUnlessItIsLongAgo() {
+        ask(html);
+
+        nowNs += 3 * SECOND_NS;
+        meanwhile = () -> assertThat(json.atOnce().apply(REQUEST)).isNotNull();
+        ask(html);
+        nowNs += 60 * SECOND_NS;
+        meanwhile = () -> assertThat(json.atOnce().apply(REQUEST)).isNull();
+        ask(html);
+
+        assertThat(looks).isEqualTo(3);
+    }
+
+    private static void ask(final Route route) {
+        assertThat(route.page().apply(REQUEST)).isNotNull();
+    }
+
+    private Overview look() {
+        looks++;
+        meanwhile.run();
+        final Answer any = Answer.text(200, "");
+        return new Overview(any, any, any, any, nowNs, costNs);
+    }
+}

@@ -1,0 +1,81 @@
+package io.stowage.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.server.health.Concern;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How findings are headed, and which of their words become commands to copy. */
+class VerdictTest {
+    @Test
+    void shouldCountWhatNeedsSomebody() {
+        assertThat(verdict().title()).isEqualTo("All well");
+        assertThat(verdict(HealthCode.CHUNK_REMOVING).title()).isEqualTo("Planned work is under way");
+        assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title())
+                .isEqualTo("1 thing needs you");
+        assertThat(verdict(HealthCode.DATA_LOST, HealthCode.CHUNK_LOST))
+                .extracting(Verdict::tone, Verdict::title)
+                .containsExactly("error", "2 things need you");
+    }
+
+    @Test
+    void shouldOfferEachCommandOfEachHint() {
+        assertThat(verdict(HealthCode.values()).items())
+                .flatMap(Verdict.Item::hint)
+                .anyMatch(Verdict.Part::isCommand)
+                .noneMatch(part -> part.text().contains("'stowage"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            n3.example.org              | n3.example.org
+            10.0.0.3                    | 10.0.0.3
+            fd00::3                     | fd00::3
+            two words                   | 3
+            $(x)                        | 3
+            --all                       | 3
+            17                          | 3
+            x' or 'stowage em remove 1  | 3
+            """)
+    void shouldNameANodeByItsIdWhereItsNameWouldBeReadOtherwise(final String name, final String word) {
+        assertThat(commands(Finding.of(HealthCode.NODE_MAINTENANCE, "", List.of(Concern.of("node", 3, name)))))
+                .containsExactly("stowage node maintenance " + word + " off");
+    }
+
+    @Test
+    void shouldNotTakeANameForACommand() {
+        final String name = "'stowage em remove 1', CAPACITY";
+
+        assertThat(commands(new Finding(
+                        HealthCode.POOL_FULL,
+                        Level.ERROR,
+                        "",
+                        List.of(Concern.of("pool", 1, name)),
+                        "'stowage plan' tells; pool " + name + " needs more")))
+                .containsExactly("stowage plan");
+    }
+
+    private static Verdict verdict(final HealthCode... codes) {
+        return Verdict.of(
+                new Diagnosis(Stream.of(codes)
+                        .map(code -> Finding.of(code, "", List.of()))
+                        .toList()),
+                Fleet.NONE);
+    }
+
+    private static List<String> commands(final Finding finding) {
+        return Verdict.of(new Diagnosis(List.of(finding)), Fleet.NONE).items().getFirst().hint().stream()
+                .filter(Verdict.Part::isCommand)
+                .map(Verdict.Part::text)
+                .toList();
+    }
+}

@@ -1,0 +1,74 @@
+package io.stowage.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.RaiseLevelEncoder;
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.RulesLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sites with room take new data: on a new state, and on one that a released version's rules made, whenever the upgrade comes. */
+@ParameterizedClass
+@ValueSource(strings = {"fourth-node", "disk-of-size-zero", "reboot", "room-that-is-told", "wide-extent-dropped"})
+class WritesGoOnTest {
+    @Parameter
+    private String site = "";
+
+    @Test
+    void shouldTakeNewDataOnANewState() throws IOException {
+        run(RulesLevel.NEWEST, -1);
+    }
+
+    @Test
+    void shouldRefuseItByTheRulesOfTheSecondLevel() {
+        assertThatThrownBy(() -> run(RulesLevel.V0_2, -1)).isInstanceOf(ScenarioException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RulesLevel.V0_1, RulesLevel.V0_2})
+    void shouldTakeNewDataAfterAnUpgrade(final int level) throws IOException {
+        final List<String> lines = lines();
+        final int[] reservations = IntStream.range(0, lines.size())
+                .filter(line -> lines.get(line).contains("reserveForAllocation"))
+                .toArray();
+        assertThat(reservations).hasSizeGreaterThan(1);
+
+        run(level, reservations[0]);
+        run(level, reservations[0] + 2);
+        final int last = reservations[reservations.length - 1];
+        run(level, lines.get(last - 2).contains("headroom") ? last - 2 : last);
+    }
+
+    private List<String> lines() throws IOException {
+        return Files.readAllLines(Path.of("src", "test", "resources", "writes-go-on", site + ".jsonl"));
+    }
+
+    private void run(final int level, final int upgradeBefore) throws IOException {
+        final List<String> lines = lines();
+        try (EngineTarget target = new EngineTarget(Limits.small(), true, level)) {
+            final ScenarioRunner runner = new ScenarioRunner(target);
+            for (int line = 0; line < lines.size(); line++) {
+                if (line == upgradeBefore) {
+                    final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+                    final RaiseLevelEncoder raise = new RaiseLevelEncoder()
+                            .wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder())
+                            .level(RulesLevel.NEWEST);
+                    target.append(frame, MessageHeaderEncoder.ENCODED_LENGTH + raise.encodedLength());
+                }
+                runner.runLine(lines.get(line));
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.stowage.agent;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What an agent must find again after a restart: under which address its node is known, and which chunks it has. Immutable.
+ *
+ * @param dataIp of the node; empty: none yet.
+ * @param sites  chunks, in the order of their ports.
+ * @param incarnation of the agent that wrote this; 0: none yet.
+ * @param formerPorts of chunks whose disks are gone: no other chunk may ever be taken for them.
+ */
+record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<Integer> formerPorts) {
+    private static final String FILE = "agent.json";
+
+    AgentState(final String dataIp, final List<ChunkSite> sites, final long incarnation) {
+        this(dataIp, sites, incarnation, List.of());
+    }
+
+    /** The same node with these chunks; it remembers the ports of those that it had. */
+    AgentState with(final List<ChunkSite> now) {
+        final List<Integer> ports = now.stream().map(ChunkSite::port).toList();
+        return new AgentState(
+                dataIp,
+                List.copyOf(now),
+                incarnation,
+                Stream.concat(formerPorts.stream(), sites.stream().map(ChunkSite::port))
+                        .distinct()
+                        .filter(port -> !ports.contains(port))
+                        .toList());
+    }
+
+    /** Ports that no new chunk may have. */
+    Set<Integer> takenPorts() {
+        final Set<Integer> taken = new HashSet<>(formerPorts);
+        sites.forEach(site -> taken.add(site.port()));
+        return taken;
+    }
+
+    /** Reads the state of a data directory; empty where there is none. */
+    static AgentState load(final Path directory) {
+        final Path file = directory.resolve(FILE);
+        if (!Files.exists(file)) {
+            return new AgentState("", List.of(), 0);
+        }
+        try {
+            final Config json = ConfigFactory.parseString(TextReader.read(file));
+            final List<ChunkSite> sites = json.getConfigList("chunks").stream()
+                    .map(chunk -> new ChunkSite(
+                            chunk.getInt("port"),
+                            Path.of(chunk.getString("directory")),
+                            chunk.getLong("capacityBytes"),
+                            chunk.hasPath("chunk") ? chunk.getInt("chunk") : 0,
+                            chunk.hasPath("mountPoint") ? chunk.getString("mountPoint") : ""))
+                    .toList();
+            return new AgentState(
+                    json.getString("dataIp"),
+                    List.copyOf(sites),
+                    json.hasPath("incarnation") ? json.getLong("incarnation") : 0,
+                    json.hasPath("formerPorts") ? List.copyOf(json.getIntList("formerPorts")) : List.of());
+        } catch (final ConfigException | IOException malformed) {
+            throw new ToolException(
+                    file + " cannot be read (" + malformed.getMessage()
+                            + "); repair it, or remove it to register this node's chunks anew",
+                    malformed);
+        }
+    }
+
+    /** Writes it whole or not at all. */
+    void save(final Path directory) {
+        final Path file = directory.resolve(FILE);
+        try {
+            DurableFiles.replace(file, Json.line(this.asJson()) + '\n');
+        } catch (final IOException e) {
+            throw new ToolException(
+                    file + " cannot be written (" + e.getMessage() + "); make room and check permissions", e);
+        }
+    }
+
+    private Object asJson() {
+        return Json.object("dataIp", dataIp, "chunks", sites, "incarnation", incarnation, "formerPorts", formerPorts);
+    }
+}

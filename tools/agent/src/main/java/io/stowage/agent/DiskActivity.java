@@ -1,0 +1,82 @@
+package io.stowage.agent;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** How busy a block device is, from the kernel's counters ({@code Documentation/block/stat.rst}) between two looks. */
+final class DiskActivity {
+    private static final int SECTOR_BYTES = 512;
+    private static final int READS = 0;
+    private static final int READ_SECTORS = 2;
+    private static final int WRITES = 4;
+    private static final int WRITTEN_SECTORS = 6;
+    private static final double NS_PER_SECOND = 1e9;
+
+    /** A second. Up to these a disk counts as idle: the agent's own reads, or a log, are no load. */
+    private static final long FEW_REQUESTS = 8;
+
+    private static final long FEW_SECTORS = 512;
+
+    private long[] counters = new long[0];
+    private long lookedNs;
+    private long[] perSecond = new long[WRITTEN_SECTORS + 1];
+
+    DiskActivity() {}
+
+    /** Looks again; a device without counters, as of a network file system, shows no activity. */
+    void look(final String deviceNumber, final long nowNs) {
+        final long[] current = read(Path.of("/sys/dev/block", deviceNumber, "stat"));
+        if (current.length <= WRITTEN_SECTORS) {
+            counters = new long[0];
+            perSecond = new long[WRITTEN_SECTORS + 1];
+            return;
+        }
+        if (counters.length == current.length && nowNs > lookedNs) {
+            final double seconds = (nowNs - lookedNs) / NS_PER_SECOND;
+            for (int i = 0; i <= WRITTEN_SECTORS; i++) {
+                final long rate = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
+                perSecond[i] = steadied(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
+            }
+        }
+        counters = current;
+        lookedNs = nowNs;
+    }
+
+    /** The rate that was told before, while the new one is within a quarter of it: each change makes a keepalive an entry of the server's log. */
+    static long steadied(final long told, final long rate, final long few) {
+        if (rate <= few) {
+            return 0;
+        }
+        return 4 * Math.abs(rate - told) <= told ? told : rate;
+    }
+
+    long readsPerSecond() {
+        return perSecond[READS];
+    }
+
+    long writesPerSecond() {
+        return perSecond[WRITES];
+    }
+
+    long readBytesPerSecond() {
+        return perSecond[READ_SECTORS] * SECTOR_BYTES;
+    }
+
+    long writtenBytesPerSecond() {
+        return perSecond[WRITTEN_SECTORS] * SECTOR_BYTES;
+    }
+
+    private static long[] read(final Path stat) {
+        try {
+            final String[] fields = Files.readString(stat).strip().split("\\s+", -1);
+            final long[] values = new long[fields.length];
+            for (int i = 0; i < fields.length; i++) {
+                values[i] = Long.parseUnsignedLong(fields[i]);
+            }
+            return values;
+        } catch (final IOException | NumberFormatException unknown) {
+            return new long[0];
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.stowage.agent;
+
+import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkMeasurement;
+import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.text.ToolException;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.NodeProbe;
+import io.stowage.probe.Reading;
+import io.stowage.server.config.Key;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A storage node's agent: registers the node and its chunks, and keeps them alive with what it measures. One thread. */
+public final class NodeAgent implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(NodeAgent.class);
+
+    /** A machine is busiest while it starts, and no keepalive waits yet. A disk that hangs holds up the others for so long. */
+    private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int POLLS_PER_KEEPALIVE = 10;
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** A probe waits for a pause at either end, and counts as lost after a second. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Path dataDirectory;
+    private final SitePlanner planner;
+    private final SiteMeter meter;
+    private final List<ChunkAgent> chunks = new ArrayList<>();
+    private final @Nullable PathWatch paths;
+    private final NodePlan plan;
+    private final ServerConnection connection;
+    private final ChunkDisks disks;
+    private final DiskMeters diskMeters = new DiskMeters();
+    private AgentState state;
+    private @Nullable ChunkAgent speaker;
+    private boolean isCutOff;
+
+    private NodeAgent(
+            final Path dataDirectory,
+            final FileSystemProbe probe,
+            final NodePlan plan,
+            final ServerConnection connection) {
+        this.dataDirectory = dataDirectory;
+        state = plan.state();
+        this.plan = plan;
+        this.connection = connection;
+        disks = new ChunkDisks(probe, state.dataIp());
+        planner = new SitePlanner(probe, dataDirectory);
+        meter = new SiteMeter(probe);
+        paths = PathWatch.start(state.dataIp(), state.takenPorts());
+    }
+
+    /** Starts to connect; it goes on trying by itself. */
+    public static NodeAgent start(
+            final NodeOverrides options,
+            final Settings settings,
+            final Path dataDirectory,
+            final ServerConnection connection) {
+        final NodeProbe probe = new NodeProbe.Context().conclude();
+        final NodeProbe patient =
+                new NodeProbe.Context().answerLimitNs(ANSWER_LIMIT_AT_START_NS).conclude();
+        final NodePlan plan =
+                NodePlan.make(options, settings, dataDirectory, patient.fileSystems(), connection.isToThisMachine());
+        final NodeAgent agent = new NodeAgent(dataDirectory, probe.fileSystems(), plan, connection);
+        plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
+        return agent;
+    }
+
+    private ChunkAgent chunk(final ChunkSite site) {
+        final List<Supplier<SessionContext>> ways = connection.chunkChannels().stream()
+                .<Supplier<SessionContext>>map(channel ->
+                        () -> connection.newSession(Role.CHUNK).channel(channel).incarnation(state.incarnation()))
+                .toList();
+        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
+    }
+
+    /** One step: how much was done. */
+    public int poll() {
+        int work = paths == null ? 0 : paths.poll();
+        chooseSpeaker();
+        chunks.replaceAll(chunk -> chunk.isReplaced() ? successor(chunk) : chunk);
+        for (final ChunkAgent chunk : chunks) {
+            work += chunk.poll();
+            if (chunk.chunk() == 0 && !chunk.isStopped() && chunk.trouble().isEmpty()) {
+                // One after the other, so that the ids that they get are in the order of their ports.
+                break;
+            }
+        }
+        tellWhetherServed();
+        return work;
+    }
+
+    /** How long to rest after a step with nothing to do. Once all chunks are served, only keepalives and probes are left, and these have time. */
+    public long pauseNs() {
+        return isSettled() && !isCutOff
+                ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
+                : SHORTEST_PAUSE_NS;
+    }
+
+    /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
+    public void reload(final NodeOverrides options, final Supplier<Settings> configuration) {
+        final AgentState next;
+        try {
+            final Settings settings = options.over(configuration.get());
+            final List<Path> named = options.directories(settings);
+            next = state.with(
+                    named.isEmpty()
+                            ? planner.extend(state, settings.count(Key.AGENT_CHUNKS), plan.firstPort())
+                            : planner.named(named, state, plan.firstPort()));
+            next.save(dataDirectory);
+        } catch (final ToolException | IllegalArgumentException faulty) {
+            LOGGER.warn("not reloaded, and all goes on as before: {}", faulty.getMessage());
+            return;
+        }
+        final Set<Integer> answered = state.takenPorts();
+        state = next;
+        final List<ChunkAgent> dropped = new ArrayList<>(chunks);
+        chunks.clear();
+        for (final ChunkSite site : next.sites()) {
+            final ChunkAgent agent = dropped.stream()
+                    .filter(chunk -> chunk.site().port() == site.port()
+                            && chunk.site().directory().equals(site.directory()))
+                    .findFirst()
+                    .orElseGet(() -> chunk(site));
+            dropped.remove(agent);
+            chunks.add(agent);
+            if (paths != null && !answered.contains(site.port())) {
+                paths.answerAt(site.port());
+            }
+        }
+        for (final ChunkAgent chunk : dropped) {
+            LOGGER.info(
+                    "chunk {} is no longer served at {}",
+                    chunk.chunk(),
+                    chunk.site().directory());
+            chunk.close();
+        }
+        LOGGER.info(
+                "reloaded: {} chunks{}",
+                chunks.size(),
+                options.areDirectoriesTold() ? "; --chunk-dir counts, and not agent.chunk-directories" : "");
+    }
+
+    /** One chunk speaks for the network of the node: the first whose disk is there. */
+    private void chooseSpeaker() {
+        final ChunkAgent first = chunks.stream()
+                .filter(chunk -> !chunk.isGone() && !chunk.isStopped())
+                .findFirst()
+                .orElse(null);
+        if (paths != null && first != null && first != speaker) {
+            if (speaker != null) {
+                speaker.speakFor(null);
+            }
+            speaker = first;
+            first.speakFor(paths);
+            paths.findNow();
+        }
+    }
+
+    /** A new chunk on the empty disk that is in place of another one's. */
+    private ChunkAgent successor(final ChunkAgent gone) {
+        final ChunkSite before = gone.site();
+        final ChunkSite site =
+                new ChunkSite(SitePlanner.nextPort(state.takenPorts(), plan.firstPort(), 0), before.directory(), 0);
+        LOGGER.info(
+                "a new chunk on port {}: {} is on an empty disk, and chunk {} on port {} was on another",
+                site.port(),
+                site.directory(),
+                gone.chunk(),
+                before.port());
+        state = state.with(state.sites().stream()
+                .map(one -> one.port() == before.port() ? site : one)
+                .toList());
+        state.save(dataDirectory);
+        if (paths != null) {
+            paths.answerAt(site.port());
+        }
+        gone.close();
+        return chunk(site);
+    }
+
+    /** One line for all chunks, when the server is lost and when it is back. */
+    private void tellWhetherServed() {
+        final boolean isAnyCutOff = chunks.stream().anyMatch(ChunkAgent::isCutOff);
+        if (isAnyCutOff != isCutOff) {
+            isCutOff = isAnyCutOff;
+            if (isCutOff) {
+                LOGGER.warn("the connection to {} is lost; trying to reach it again", connection.serverName());
+            } else {
+                LOGGER.info("connected to {} again", connection.serverName());
+            }
+        }
+    }
+
+    public String dataIp() {
+        return state.dataIp();
+    }
+
+    public List<ChunkAgent> chunks() {
+        return chunks;
+    }
+
+    /** Whether the server knows what each chunk measured, or will never take it, or there is no disk to measure. */
+    public boolean isSettled() {
+        return chunks.stream().allMatch(chunk -> chunk.isKnown() || chunk.isStopped() || chunk.isGone());
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(chunks);
+        diskMeters.close();
+        CloseHelper.quietClose(paths);
+    }
+
+    private void tellLink(final ChunkMeasurement measurement) {
+        if (paths != null) {
+            paths.tellLink(measurement);
+        }
+    }
+
+    private Reading<SiteMeter.Measured> measure(final ChunkSite site) {
+        return meter.measure(
+                site,
+                chunks.stream()
+                        .filter(chunk -> !chunk.isGone())
+                        .map(ChunkAgent::site)
+                        .toList());
+    }
+
+    private void onChange(final ChunkSite changed) {
+        state = state.with(state.sites().stream()
+                .map(site -> site.port() == changed.port() ? changed : site)
+                .toList());
+        state.save(dataDirectory);
+    }
+}

@@ -1,0 +1,115 @@
+package io.stowage.agent;
+
+import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.ToolException;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.server.config.Key;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Decides as what this machine is registered: what it was before, what is told now, and what is found on it. */
+final class NodePlan {
+    private final Settings settings;
+    private final AgentState state;
+
+    private NodePlan(final Settings settings, final AgentState state) {
+        this.settings = settings;
+        this.state = state;
+    }
+
+    /** Plans and remembers the plan in the data directory. */
+    static NodePlan make(
+            final NodeOverrides options,
+            final Settings base,
+            final Path dataDirectory,
+            final FileSystemProbe probe,
+            final boolean isServerHere) {
+        final Settings settings = options.over(base);
+        final AgentState before = AgentState.load(dataDirectory);
+        final String told = settings.string(Key.AGENT_DATA_IP);
+        // Never another address by itself: early in a boot the default route may be that of another network.
+        final String ip = !told.isEmpty() ? told : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
+        if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
+            // It would be kept from now on.
+            throw new ToolException(
+                    "this machine has no address yet under which others reach it; start the agent once its network"
+                            + " is up, or tell the address with --data-ip");
+        }
+        final SitePlanner planner = new SitePlanner(probe, dataDirectory);
+        final AgentState known = new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts());
+        final int firstPort = settings.count(Key.AGENT_FIRST_PORT);
+        final List<Path> named = options.directories(settings);
+        final List<ChunkSite> sites;
+        if (!named.isEmpty()) {
+            sites = planner.named(named, before.dataIp().isEmpty() ? known : before, firstPort);
+        } else {
+            final int wanted = settings.count(Key.AGENT_CHUNKS);
+            if (options.isCountTold() && wanted < before.sites().size()) {
+                throw new ToolException(
+                        before.sites().size() + " chunks of this node are registered already; remove one with"
+                                + " 'stowage chunk remove', not with --chunks " + wanted);
+            }
+            sites = planner.extend(known, wanted, firstPort);
+        }
+        if (!before.dataIp().isEmpty() && !ip.equals(before.dataIp())) {
+            requireIds(sites, before.dataIp(), new ChunkDisks(probe, ip));
+        }
+        // Raised at each start, also by an agent whose clock was set back since.
+        final long incarnation = Math.max(before.incarnation() + 1, System.currentTimeMillis());
+        final NodePlan plan =
+                new NodePlan(settings, new AgentState(ip, known.sites(), incarnation, known.formerPorts()).with(sites));
+        plan.state.save(dataDirectory);
+        return plan;
+    }
+
+    /** A chunk of a version before 0.3 is known by its address alone: at another one it would be a new chunk, and its data nobody's. */
+    private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
+        for (final ChunkSite site : sites) {
+            if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {
+                throw new ToolException("this node is registered as " + formerIp + ", and " + site.directory()
+                        + " does not say yet which chunk it is; start the agent once with --data-ip " + formerIp
+                        + ", which the machine need not have any more, and then with the new address");
+            }
+        }
+    }
+
+    AgentState state() {
+        return state;
+    }
+
+    int firstPort() {
+        return settings.count(Key.AGENT_FIRST_PORT);
+    }
+
+    long keepAliveIntervalNs() {
+        return settings.nanos(Key.AGENT_KEEP_ALIVE_INTERVAL);
+    }
+
+    ChunkRegistration registration(final ChunkSite site) {
+        return new ChunkRegistration(
+                nodeName(),
+                state.dataIp(),
+                settings.string(Key.AGENT_ZONE),
+                settings.string(Key.AGENT_RACK),
+                settings.string(Key.AGENT_BRICK),
+                site.port(),
+                settings.string(Key.AGENT_POOL),
+                0,
+                0);
+    }
+
+    private String nodeName() {
+        final String told = settings.string(Key.AGENT_NODE_NAME);
+        if (!told.isEmpty()) {
+            return told;
+        }
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (final UnknownHostException nameless) {
+            return state.dataIp();
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package io.stowage.agent;
+
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.common.text.ToolException;
+import io.stowage.probe.FileSystemKind;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.FileSystemReport;
+import io.stowage.probe.FileSystemSpace;
+import io.stowage.probe.Reading;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses directories for new chunks on this machine's real file systems: the next chunk goes where its share would be largest. The
+ * file system of the data directory always counts; others only if they are local disks that we may write to.
+ */
+final class SitePlanner {
+    /** Smaller file systems (boot partitions and the like) are left alone. */
+    private static final long MIN_AVAILABLE_BYTES = 4L << 30;
+
+    private static final Path BOOT = Path.of("/boot");
+    private static final int PORT_MAX = 65_535;
+
+    private final FileSystemProbe probe;
+    private final Path dataDirectory;
+
+    SitePlanner(final FileSystemProbe probe, final Path dataDirectory) {
+        this.probe = probe;
+        this.dataDirectory = dataDirectory;
+    }
+
+    /** A file system that may take chunks, and the folder for them there. */
+    private record Candidate(String identity, Path folder, long availableBytes) {}
+
+    /**
+     * Sites in directories that a person named, one each. A disk that carries the identity of a chunk is that chunk's, wherever it is now, and gets a new port
+     * if it comes from another node; else a directory that is known keeps its port and its promise, whether its disk is there or not.
+     */
+    List<ChunkSite> named(final List<Path> directories, final AgentState before, final int firstPort) {
+        final List<Path> paths = directories.stream()
+                .map(directory -> directory.toAbsolutePath().normalize())
+                .distinct()
+                .toList();
+        final Map<Path, ChunkSite> marked = marked(paths, before, firstPort);
+        final Set<Integer> here = marked.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
+        final Set<Integer> taken = before.takenPorts();
+        taken.addAll(here);
+        final List<ChunkSite> sites = new ArrayList<>();
+        for (final Path path : paths) {
+            final ChunkSite known = marked.getOrDefault(path, at(path, before.sites()));
+            if (known != null && (marked.containsKey(path) || !here.contains(known.port()))) {
+                sites.add(known);
+            } else {
+                create(path);
+                final int port = nextPort(taken, firstPort, 0);
+                sites.add(new ChunkSite(port, path, 0));
+                taken.add(port);
+            }
+        }
+        return sites;
+    }
+
+    /** The chunks whose disks are at these paths, by what is written on them. */
+    private Map<Path, ChunkSite> marked(final List<Path> paths, final AgentState before, final int firstPort) {
+        final Map<Path, ChunkIdentity> identities = identities(paths, before);
+        final Map<Path, ChunkSite> marked = new HashMap<>();
+        final Set<Integer> ports = new HashSet<>();
+        identities.forEach((path, identity) -> {
+            final ChunkSite own = own(before, identity, path);
+            if (own != null && ports.add(own.port())) {
+                marked.put(path, own);
+            }
+        });
+        ports.addAll(before.takenPorts());
+        identities.forEach((path, identity) -> {
+            if (!marked.containsKey(path)) {
+                final int port = nextPort(ports, firstPort, 0);
+                ports.add(port);
+                marked.put(path, new ChunkSite(port, path, 0, identity.chunk(), ""));
+            }
+        });
+        return marked;
+    }
+
+    private Map<Path, ChunkIdentity> identities(final List<Path> paths, final AgentState before) {
+        final ChunkDisks disks = new ChunkDisks(probe, before.dataIp());
+        final Map<String, Path> places = new HashMap<>();
+        final Map<Path, ChunkIdentity> identities = new LinkedHashMap<>();
+        for (final Path path : paths) {
+            final ChunkIdentity identity = disks.identity(path);
+            if (identity != null) {
+                final Path other = places.put(identity.clusterId() + " " + identity.chunk(), path);
+                if (other != null) {
+                    throw new ToolException(
+                            other + " and " + path + " both say that they are chunk " + identity.chunk()
+                                    + ": one is a copy of the other; leave the copy out, or empty it to make a new chunk of it");
+                }
+                identities.put(path, identity);
+            }
+        }
+        return identities;
+    }
+
+    /** The site that a disk has on this node; null: it comes from another one. */
+    private static @Nullable ChunkSite own(final AgentState before, final ChunkIdentity identity, final Path path) {
+        final ChunkSite there = at(path, before.sites());
+        if (there != null && there.chunk() == identity.chunk()) {
+            return there;
+        }
+        if (!identity.ip().equals(before.dataIp())) {
+            return null;
+        }
+        final long promised = before.sites().stream()
+                .filter(site -> site.port() == identity.port())
+                .mapToLong(ChunkSite::capacityBytes)
+                .findFirst()
+                .orElse(0);
+        return new ChunkSite(identity.port(), path, promised, identity.chunk(), "");
+    }
+
+    private static @Nullable ChunkSite at(final Path path, final List<ChunkSite> sites) {
+        return sites.stream()
+                .filter(site -> site.directory().equals(path))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static void create(final Path directory) {
+        try {
+            Files.createDirectories(directory);
+        } catch (final IOException e) {
+            throw new ToolException(
+                    "the chunk directory " + directory + " cannot be created (" + e
+                            + "); choose another, or make its parent writable",
+                    e);
+        }
+    }
+
+    /** Adds sites to those that are there until there are as many as wanted. */
+    List<ChunkSite> extend(final AgentState before, final int wanted, final int firstPort) {
+        final List<ChunkSite> sites = new ArrayList<>(before.sites());
+        if (sites.size() >= wanted) {
+            return sites;
+        }
+        final Map<String, Candidate> candidates = candidates();
+        final Map<String, Integer> counts = counts(sites);
+        final Set<Integer> taken = before.takenPorts();
+        int offset = 0;
+        while (sites.size() < wanted) {
+            final Candidate best = candidates.values().stream()
+                    .max(Comparator.comparingLong(candidate ->
+                            candidate.availableBytes() / (counts.getOrDefault(candidate.identity(), 0) + 1)))
+                    .orElseThrow(() -> new ToolException("no directory for chunks can be created in " + dataDirectory
+                            + " or on another disk; name some with --chunk-dir"));
+            final int port = nextPort(taken, firstPort, offset);
+            offset = port - firstPort + 1;
+            final Path directory = best.folder().resolve("chunk-" + port);
+            try {
+                Files.createDirectories(directory);
+                sites.add(new ChunkSite(port, directory, 0));
+                taken.add(port);
+                counts.merge(best.identity(), 1, Integer::sum);
+            } catch (final IOException notOurs) {
+                candidates.remove(best.identity());
+            }
+        }
+        return sites;
+    }
+
+    /** What file system a path is on. */
+    static String identity(final FileSystemReport report) {
+        return report.deviceNumber().isBlank() ? report.mountPoint().toString() : report.deviceNumber();
+    }
+
+    private Map<String, Candidate> candidates() {
+        final Map<String, Candidate> found = new LinkedHashMap<>();
+        add(found, ownFileSystem(), dataDirectory.resolve("chunks"));
+        for (final FileSystemReport report : probe.mounted().orElse(List.of())) {
+            final boolean isUsable = report.kind() == FileSystemKind.LOCAL
+                    && !report.readOnly()
+                    && !report.mountPoint().startsWith(BOOT)
+                    && available(report) >= MIN_AVAILABLE_BYTES;
+            if (isUsable && Files.isWritable(report.mountPoint())) {
+                add(found, report, report.mountPoint().resolve("stowage-chunks"));
+            }
+        }
+        return found;
+    }
+
+    /** Is waited for, as the plan is saved there anyway. Without it chunks would go to other disks, only because this one is slow now. */
+    private FileSystemReport ownFileSystem() {
+        return switch (probe.await(dataDirectory)) {
+            case Reading.Measured<FileSystemReport>(FileSystemReport own) -> own;
+            case Reading.Unavailable<FileSystemReport>(String reason) ->
+                throw new ToolException("where new chunks go was not decided, for the file system of " + dataDirectory
+                        + " could not be read: " + reason + "; try again, or name directories with --chunk-dir");
+        };
+    }
+
+    private static void add(final Map<String, Candidate> found, final FileSystemReport report, final Path folder) {
+        found.putIfAbsent(identity(report), new Candidate(identity(report), folder, available(report)));
+    }
+
+    private Map<String, Integer> counts(final List<ChunkSite> sites) {
+        final Map<String, Integer> counts = new HashMap<>();
+        for (final ChunkSite site : sites) {
+            probe.of(site.directory())
+                    .toOptional()
+                    .ifPresent(report -> counts.merge(identity(report), 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    private static long available(final FileSystemReport report) {
+        final Reading<FileSystemSpace> space = report.space();
+        return space.map(FileSystemSpace::availableBytes).orElse(0L);
+    }
+
+    /** The first port from an offset on that no chunk has or had. */
+    static int nextPort(final Set<Integer> taken, final int firstPort, final int offset) {
+        int candidate = offset;
+        while (taken.contains(port(firstPort, candidate))) {
+            candidate++;
+        }
+        return port(firstPort, candidate);
+    }
+
+    private static int port(final int firstPort, final int offset) {
+        if (firstPort < 1 || firstPort + offset > PORT_MAX) {
+            throw new ToolException("port " + ((long) firstPort + offset)
+                    + " of a chunk is not between 1 and 65535; choose another --first-port");
+        }
+        return firstPort + offset;
+    }
+}

@@ -1,0 +1,20 @@
+package io.stowage.agent;
+
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.NodeProbe;
+import java.util.concurrent.TimeUnit;
+
+/** Takes no disk for silent because the machine is busy. */
+final class PatientProbe {
+    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private PatientProbe() {}
+
+    static FileSystemProbe ofFileSystems() {
+        return new NodeProbe.Context()
+                .answerLimitNs(LIMIT_NS)
+                .totalLimitNs(LIMIT_NS)
+                .conclude()
+                .fileSystems();
+    }
+}

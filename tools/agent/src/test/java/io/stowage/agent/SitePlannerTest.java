@@ -1,0 +1,163 @@
+package io.stowage.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.common.text.ToolException;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.KernelRoots;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SitePlannerTest {
+    private static final String IP = "10.0.0.7";
+    private static final UUID CLUSTER = new UUID(1, 2);
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private SitePlanner planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
+
+    @BeforeEach
+    void plan() throws IOException {
+        directory = directory.toRealPath();
+        planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
+    }
+
+    @Test
+    void shouldKeepPortsAndPromisesOfNamedDirectories() {
+        // given
+        final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5);
+        final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6);
+
+        // when
+        final List<ChunkSite> sites =
+                planner.named(List.of(directory.resolve("b"), directory.resolve("c")), node(a, b), 10201);
+
+        // then
+        assertThat(sites).containsExactly(b, new ChunkSite(10203, directory.resolve("c"), 0));
+        assertThat(directory.resolve("c")).isDirectory();
+    }
+
+    @Test
+    void shouldFillGapsBetweenPorts() {
+        final ChunkSite there = new ChunkSite(10202, directory.resolve("chunks").resolve("chunk-10202"), 0);
+
+        final List<ChunkSite> sites =
+                planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(there), 10201);
+
+        assertThat(sites).extracting(ChunkSite::port).containsExactly(10201, 10203);
+    }
+
+    @Test
+    void shouldPutChunksNowhereElseWhereTheFileSystemOfTheDataDirectoryDoesNotAnswer() {
+        final Path gone = directory.resolve("gone");
+        final SitePlanner blind = new SitePlanner(PatientProbe.ofFileSystems(), gone);
+
+        assertThatThrownBy(() -> blind.extend(node(), 3, 10201))
+                .isInstanceOf(ToolException.class)
+                .hasMessageStartingWith(
+                        "where new chunks go was not decided, for the file system of " + gone + " could not be read: ");
+        // What is there already needs no look.
+        final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
+        assertThat(blind.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
+    }
+
+    @Test
+    void shouldWaitForTheFileSystemOfTheDataDirectoryHoweverSlowItIs() {
+        final FileSystemProbe forWhichAllAreTooSlow = new FileSystemProbe(KernelRoots.live(), 0);
+
+        assertThat(new SitePlanner(forWhichAllAreTooSlow, directory).extend(node(), 1, 10201))
+                .containsExactly(
+                        new ChunkSite(10201, directory.resolve("chunks").resolve("chunk-10201"), 0));
+    }
+
+    @Test
+    void shouldRefuseADirectoryThatCannotBeMade() throws IOException {
+        final Path file = Files.createFile(directory.resolve("file"));
+
+        assertThatThrownBy(() -> planner.named(List.of(file.resolve("below")), node(), 10201))
+                .isInstanceOf(ToolException.class)
+                .hasMessageStartingWith("the chunk directory " + file.resolve("below") + " cannot be created (")
+                .hasMessageEndingWith("); choose another, or make its parent writable");
+    }
+
+    @Test
+    void shouldRefusePortsBeyondTheLast() {
+        assertThatThrownBy(() -> planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(), 65_535))
+                .isInstanceOf(ToolException.class)
+                .hasMessage("port 65536 of a chunk is not between 1 and 65535; choose another --first-port");
+    }
+
+    @Test
+    void shouldKnowDisksByWhatIsWrittenOnThem() throws IOException {
+        // given two disks that have changed places
+        final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
+        final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/");
+        write(1, IP, 10201, "b");
+        write(2, IP, 10202, "a");
+
+        final List<ChunkSite> sites = planner.named(List.of(a.directory(), b.directory()), node(a, b), 10201);
+
+        assertThat(sites)
+                .containsExactly(
+                        new ChunkSite(10202, a.directory(), 6, 2, ""), new ChunkSite(10201, b.directory(), 5, 1, ""));
+    }
+
+    @Test
+    void shouldLeaveAPlaceWithoutItsDiskAsItIs() {
+        final ChunkSite gone = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
+
+        assertThat(planner.named(List.of(gone.directory()), node(gone), 10201)).containsExactly(gone);
+
+        assertThat(gone.directory()).doesNotExist();
+    }
+
+    @Test
+    void shouldNeverGiveThePortOfAFormerChunkToAnother() {
+        final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
+        final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/");
+        final AgentState before = node(a, b).with(List.of(b));
+
+        assertThat(planner.named(List.of(b.directory(), directory.resolve("c")), before, 10201))
+                .extracting(ChunkSite::port)
+                .containsExactly(10202, 10203);
+    }
+
+    @Test
+    void shouldRefuseACopiedDisk() throws IOException {
+        write(1, IP, 10201, "a");
+        write(1, IP, 10201, "b");
+
+        assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a"), directory.resolve("b")), node(), 10201))
+                .isInstanceOf(ToolException.class)
+                .hasMessage(directory.resolve("a") + " and " + directory.resolve("b")
+                        + " both say that they are chunk 1: one is a copy of the other; leave the copy out, or empty it to"
+                        + " make a new chunk of it");
+    }
+
+    @Test
+    void shouldGiveTheDiskOfAnotherNodeAPortOfItsOwn() throws IOException {
+        // given it is in the place of a dead one, whose port it had there too
+        final ChunkSite dead = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
+        write(9, "10.0.0.8", 10201, "a");
+
+        assertThat(planner.named(List.of(dead.directory()), node(dead), 10201))
+                .containsExactly(new ChunkSite(10202, dead.directory(), 0, 9, ""));
+    }
+
+    private static AgentState node(final ChunkSite... sites) {
+        return new AgentState(IP, List.of(sites), 1);
+    }
+
+    private void write(final int chunk, final String ip, final int port, final String place) throws IOException {
+        new ChunkIdentity(CLUSTER, chunk, ip, port).write(Files.createDirectories(directory.resolve(place)));
+    }
+}

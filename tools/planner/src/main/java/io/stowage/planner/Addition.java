@@ -1,0 +1,85 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.common.text.Typed;
+import io.stowage.engine.Limits;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code --add} asks for. A count or size of 0 and an empty name were not told.
+ *
+ * <pre>
+ *  [N] racks [of M nodes] [with DISKS] [pool P] [to ZONE]
+ *  [N] nodes [with DISKS] [pool P] [to RACK or ZONE]            DISKS: 12x8TB, 12 disks of 8 TB, 12 disks, 8TB disks
+ *  [N] disks [of SIZE] [pool P] to NODE, or to each node [in RACK or ZONE]
+ * </pre>
+ *
+ * @param toEach whether the place stands for each of its nodes.
+ */
+record Addition(
+        Places.Kind kind,
+        int count,
+        int nodesPerRack,
+        int disksPerNode,
+        long diskBytes,
+        String pool,
+        String place,
+        boolean toEach) {
+    /** Of all additions together. */
+    static final int MAX_DISKS = 16_384;
+
+    private static final String DISK = "(?:disk|drive|osd|chunk)s?";
+    private static final String NODE = "(?:node|host|server|datanode|machine)s?";
+    private static final String SIZE = "\\d[\\d.,]* ?(?:[kmgtp]i?b?)?";
+    private static final Pattern POOL = Pattern.compile("(?i) (?:(?:in|of|to) )?(?:pool|class) (\\S+)");
+    private static final Pattern WRITTEN =
+            Pattern.compile("(?i)(?:(?<count>\\d{1,9}) ?|an? |one )?(?:new |more )?(?<kind>[a-z]+)"
+                    + "(?: (?:of|with) (?<nodes>\\d{1,9}) " + NODE + ")?"
+                    + "(?:,? (?:each )?(?:of|with) (?:(?<disks>\\d{1,9})(?: ?[x*\u00D7] ?| " + DISK
+                    + "(?: of )?))?(?<size>" + SIZE + ")?(?: " + DISK + ")?(?: each)?)?"
+                    + "(?: (?:to|in|into|on) (?:(?<each>(?:each|every|all) " + NODE
+                    + ")(?: (?:in|of) |$))?(?<place>.*))?");
+
+    static Addition read(final String text) {
+        try {
+            final Matcher pool = POOL.matcher(Typed.value(text).replaceAll("[\\s\\p{Z}]+", " "));
+            final String poolName = pool.find() ? pool.group(1) : "";
+            final Matcher written = WRITTEN.matcher(pool.replaceFirst(""));
+            final Places.Kind kind = written.matches() ? Places.Kind.of(written.group("kind")) : null;
+            if (kind == null
+                    || kind == Places.Kind.ZONE
+                    || (kind != Places.Kind.RACK && written.group("nodes") != null)
+                    || (kind == Places.Kind.DISK ? written.group("disks") : written.group("each")) != null) {
+                throw new IllegalArgumentException(
+                        "write it like 'rack of 20 nodes', '4 nodes to rack2', '2 nodes with 12x8TB' or '2 disks of 8TB to each node'");
+            }
+            final long bytes = written.group("size") == null ? 0 : Rate.size(written.group("size"));
+            if (bytes > Limits.MAX_BYTES) {
+                throw new IllegalArgumentException("a disk has " + Text.bytes(Limits.MAX_BYTES) + " at most");
+            }
+            return new Addition(
+                    kind,
+                    Math.max(1, count(written.group("count"))),
+                    count(written.group("nodes")),
+                    count(written.group("disks")),
+                    bytes,
+                    poolName,
+                    Objects.requireNonNullElse(written.group("place"), ""),
+                    written.group("each") != null);
+        } catch (final IllegalArgumentException wrong) {
+            throw new ToolException("--add '" + text + "' cannot be used: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static int count(final @Nullable String digits) {
+        final int count = digits == null ? 0 : Integer.parseInt(digits);
+        if (digits != null && (count == 0 || count > MAX_DISKS)) {
+            throw new IllegalArgumentException("a count is between 1 and " + Text.count(MAX_DISKS));
+        }
+        return count;
+    }
+}

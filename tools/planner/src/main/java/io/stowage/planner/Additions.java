@@ -1,0 +1,232 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.Fleet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts new racks, nodes and disks into a sandbox, and says where. */
+final class Additions {
+    /** Of private IPv6 addresses, beside those of an inventory's nodes. */
+    private static final long ADDRESS_PREFIX = 0xFD57_0002_0000_0000L;
+
+    private final Sandbox sandbox;
+    private final FleetBuilder builder;
+    private final Fleet fleet;
+    private final Places places;
+    private final Vocabulary words;
+    private final List<NodeRow> staying;
+    private final Set<List<Object>> takenPorts = new HashSet<>();
+
+    /** Of the racks that stay. */
+    private final Map<Rack, Integer> nodeCounts = new LinkedHashMap<>();
+
+    private int newRacks;
+    private int newNodes;
+    private int newDisks;
+
+    private record Rack(String zone, String name) {
+        static Rack of(final NodeRow node) {
+            return new Rack(node.zone(), node.rack());
+        }
+    }
+
+    /** @param leaving what is drained or lost, and so gets nothing new. The rack of a node that leaves stays. */
+    Additions(
+            final Sandbox sandbox,
+            final Fleet fleet,
+            final Places places,
+            final Vocabulary words,
+            final List<Places.Part> leaving) {
+        this.sandbox = sandbox;
+        this.fleet = fleet;
+        this.places = places;
+        this.words = words;
+        builder = new FleetBuilder(sandbox);
+        final Set<NodeRow> nodesThatLeave = nodes(leaving.stream().filter(part -> part.kind() != Places.Kind.DISK));
+        final Set<NodeRow> inRacksThatLeave =
+                nodes(leaving.stream().filter(part -> part.kind().compareTo(Places.Kind.RACK) >= 0));
+        final List<NodeRow> all =
+                fleet.nodes().stream().filter(node -> node.chunks() > 0).toList();
+        staying = all.stream().filter(node -> !nodesThatLeave.contains(node)).toList();
+        all.stream()
+                .filter(node -> !inRacksThatLeave.contains(node))
+                .forEach(node -> nodeCounts.merge(Rack.of(node), nodesThatLeave.contains(node) ? 0 : 1, Integer::sum));
+        fleet.chunks().forEach(chunk -> takenPorts.add(List.of(IpAddresses.parse(chunk.ip()), chunk.port())));
+    }
+
+    private Set<NodeRow> nodes(final Stream<Places.Part> parts) {
+        return parts.flatMap(part -> part.chunks().stream()).map(places::nodeOf).collect(Collectors.toSet());
+    }
+
+    /** {@return a sentence on what was added} */
+    String add(final Addition addition) {
+        final List<Places.Part> named = addition.place().isEmpty() ? List.of() : places.find(addition.place());
+        check(addition, named);
+        final Set<NodeRow> within = named.isEmpty() ? Set.copyOf(fleet.nodes()) : nodes(named.stream());
+        final List<DiskModel> disks = models(addition, within);
+        final String added = switch (addition.kind()) {
+            case DISK -> addDisks(addition.count(), disks.getFirst(), within);
+            case NODE -> addNodes(addition.count(), disks, within);
+            case RACK, ZONE -> addRacks(addition, disks, within);
+        };
+        return "add " + added + (addition.diskBytes() == 0 ? "; sizes like the commonest today" : "");
+    }
+
+    private void check(final Addition addition, final List<Places.Part> named) {
+        for (final Places.Part part : named) {
+            if (part.kind().compareTo(addition.kind()) <= 0) {
+                throw new ToolException(places.word(addition.kind()) + "s cannot be added to " + places.title(part));
+            }
+        }
+        final boolean namesNodes = !named.isEmpty() && named.stream().allMatch(part -> part.kind() == Places.Kind.NODE);
+        if (addition.kind() == Places.Kind.DISK && !addition.toEach() && !namesNodes) {
+            throw new ToolException("where do the new " + words.disk() + "s go? Write 'to' and the name of a "
+                    + words.node() + ", or 'to each " + words.node()
+                    + (named.isEmpty() ? "" : " in " + addition.place()) + "'");
+        }
+    }
+
+    /** Like those of the place, or like any where it has none of the pool. */
+    private List<DiskModel> models(final Addition addition, final Set<NodeRow> within) {
+        final String pool = addition.pool().isEmpty() ? "" : places.pool(addition.pool());
+        final List<ChunkRow> all = fleet.chunks().stream()
+                .filter(chunk -> chunk.capacityBytes() + chunk.performanceBytes() > 0)
+                .filter(chunk -> pool.isEmpty() || pool.equals(fleet.poolName(chunk.pool())))
+                .toList();
+        if (all.isEmpty()) {
+            throw new ToolException("no " + words.disk()
+                    + " has told its size yet; for a cluster that does not exist, plan with a table by --of");
+        }
+        final List<ChunkRow> near = all.stream()
+                .filter(chunk -> within.contains(places.nodeOf(chunk)))
+                .toList();
+        return DiskModel.like(near.isEmpty() ? all : near, fleet, addition, pool, words);
+    }
+
+    private String addDisks(final int count, final DiskModel disk, final Set<NodeRow> within) {
+        final List<NodeRow> nodes = staying.stream().filter(within::contains).toList();
+        if (nodes.isEmpty()) {
+            throw leaves();
+        }
+        final List<DiskModel> disks = Collections.nCopies(count, disk);
+        nodes.forEach(node -> plugIn(IpAddresses.parse(node.dataIp()), fleet.nodeName(node.node()), disks));
+        return DiskModel.describe(disks, words) + " to "
+                + (nodes.size() == 1
+                        ? words.node() + ' ' + fleet.nodeName(nodes.getFirst().node())
+                        : "each of " + words.nodes(nodes.size()));
+    }
+
+    /** Each goes to the rack that has the fewest. */
+    private String addNodes(final int count, final List<DiskModel> disks, final Set<NodeRow> within) {
+        final Set<Rack> named = within.stream().map(Rack::of).collect(Collectors.toSet());
+        final List<Rack> racks =
+                nodeCounts.keySet().stream().filter(named::contains).toList();
+        if (racks.isEmpty()) {
+            throw leaves();
+        }
+        final Map<Rack, Integer> added = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            final Rack rack = Collections.min(racks, Comparator.comparingInt(each -> nodeCounts.getOrDefault(each, 0)));
+            addNode(rack, disks);
+            added.merge(rack, 1, Integer::sum);
+        }
+        return words.nodes(count)
+                + (count == 1 ? " with " : ", each with ")
+                + DiskModel.describe(disks, words)
+                + (places.has(Places.Kind.RACK)
+                        ? ": "
+                                + Places.listed(added.entrySet().stream()
+                                        .map(each -> each.getValue() + " to rack "
+                                                + each.getKey().name())
+                                        .toList())
+                        : "");
+    }
+
+    /** Each goes to the zone that has the fewest nodes. */
+    private String addRacks(final Addition addition, final List<DiskModel> disks, final Set<NodeRow> within) {
+        final int nodeCount = addition.nodesPerRack() > 0
+                ? addition.nodesPerRack()
+                : DiskModel.commonest(
+                                within.stream()
+                                        .collect(Collectors.groupingBy(Rack::of, Collectors.counting()))
+                                        .values()
+                                        .stream(),
+                                Long::longValue)
+                        .intValue();
+        final Set<String> zones = within.stream().map(NodeRow::zone).collect(Collectors.toCollection(TreeSet::new));
+        // With all its racks leaving, a zone takes a new one only if no other zone can.
+        if (nodeCounts.keySet().stream().anyMatch(rack -> zones.contains(rack.zone()))) {
+            zones.retainAll(nodeCounts.keySet().stream().map(Rack::zone).collect(Collectors.toSet()));
+        }
+        final Set<String> used = new TreeSet<>();
+        for (int i = 0; i < addition.count(); i++) {
+            final Rack rack = new Rack(
+                    Collections.min(zones, Comparator.comparingInt(this::nodesIn)), "(new rack " + ++newRacks + ')');
+            used.add(rack.zone());
+            for (int node = 0; node < nodeCount; node++) {
+                addNode(rack, disks);
+            }
+        }
+        return Text.count(addition.count(), "rack") + " of " + words.nodes(nodeCount)
+                + (nodeCount == 1 ? " with " : ", each with ") + DiskModel.describe(disks, words)
+                + (places.has(Places.Kind.ZONE) ? ", to zone " + Places.listed(List.copyOf(used)) : "")
+                + (places.has(Places.Kind.RACK)
+                        ? ""
+                        : "; no racks are known, so all other " + words.node() + "s count as one rack");
+    }
+
+    private int nodesIn(final String zone) {
+        return nodeCounts.entrySet().stream()
+                .filter(rack -> rack.getKey().zone().equals(zone))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
+    private void addNode(final Rack rack, final List<DiskModel> disks) {
+        requireRoom(disks);
+        final IpAddresses.Words ip = new IpAddresses.Words(ADDRESS_PREFIX, ++newNodes);
+        final String name = "(new " + words.node() + ' ' + newNodes + ')';
+        builder.node(ip, name, rack.zone(), rack.name(), "");
+        nodeCounts.merge(rack, 1, Integer::sum);
+        plugIn(ip, name, disks);
+    }
+
+    private void plugIn(final IpAddresses.Words ip, final String node, final List<DiskModel> disks) {
+        requireRoom(disks);
+        newDisks += disks.size();
+        int port = 1;
+        for (final DiskModel disk : disks) {
+            while (!takenPorts.add(List.of(ip, port))) {
+                port++;
+            }
+            final FleetBuilder.Chunk chunk = builder.chunk(0, ip, port, disk.pool());
+            builder.keepAlive(chunk, disk.tiers(), false);
+            sandbox.diskNames().put(chunk.id(), "a new " + words.disk() + " on " + node);
+        }
+    }
+
+    private void requireRoom(final List<DiskModel> disks) {
+        if (newDisks + disks.size() > Addition.MAX_DISKS) {
+            throw new ToolException("a plan adds " + words.disks(Addition.MAX_DISKS) + " at most");
+        }
+    }
+
+    private static ToolException leaves() {
+        return new ToolException(
+                "--add names only what --drain or --lose takes away; name another place, or add a rack");
+    }
+}

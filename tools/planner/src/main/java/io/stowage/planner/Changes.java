@@ -1,0 +1,97 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.common.text.Text;
+import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.Fleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Does to a sandbox what the what-ifs say, all at once: nothing has moved between them. */
+final class Changes {
+    private Changes() {}
+
+    /** {@return a sentence on each} */
+    static List<String> apply(
+            final WhatIf asked, final Sandbox sandbox, final Fleet fleet, final Places places, final Vocabulary words) {
+        final List<Places.Part> lost = find(asked.losses(), places);
+        final List<Places.Part> drained = find(asked.drains(), places);
+        final FleetBuilder builder = new FleetBuilder(sandbox);
+        chunks(lost).forEach(chunk -> lose(builder, chunk, places.nodeOf(chunk)));
+        // What is lost is taken out too, so that one query tells whether all that leaves finds room.
+        Stream.of(
+                        chunks(lost),
+                        chunks(drained),
+                        fleet.chunks().stream()
+                                .filter(chunk -> chunk.health() == Health.LOST)
+                                .toList())
+                .flatMap(List::stream)
+                .distinct()
+                .filter(chunk -> chunk.adminState() != AdminState.REMOVING)
+                .forEach(chunk -> builder.drain(FleetBuilder.Chunk.of(chunk)));
+
+        final List<String> sentences = new ArrayList<>();
+        tell("lose", lost, places, words, sentences);
+        tell("drain and take out", drained, places, words, sentences);
+        final Additions additions = new Additions(
+                sandbox,
+                fleet,
+                places,
+                words,
+                Stream.concat(lost.stream(), drained.stream()).toList());
+        asked.additions().forEach(text -> sentences.add(additions.add(Addition.read(text))));
+        final long leaving = fleet.chunks().stream()
+                .filter(chunk -> chunk.health() == Health.LOST || chunk.adminState() == AdminState.REMOVING)
+                .count();
+        if (leaving > 0) {
+            sentences.add("take out what is down or being emptied already: " + words.disks(leaving));
+        }
+        sentences.add("even out the fill of the " + words.disk() + "s, where it is far apart");
+        return sentences;
+    }
+
+    private static List<Places.Part> find(final List<String> typed, final Places places) {
+        return typed.stream()
+                .flatMap(names -> places.find(names).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static List<ChunkRow> chunks(final List<Places.Part> parts) {
+        return parts.stream().flatMap(part -> part.chunks().stream()).distinct().toList();
+    }
+
+    /** In maintenance a missing disk would be waited for. */
+    private static void lose(final FleetBuilder builder, final ChunkRow chunk, final NodeRow node) {
+        if (node.maintenance()) {
+            builder.maintenance(node.node(), false);
+        }
+        builder.lose(FleetBuilder.Chunk.of(chunk));
+        if (node.maintenance()) {
+            builder.maintenance(node.node(), true);
+        }
+    }
+
+    private static void tell(
+            final String verb,
+            final List<Places.Part> parts,
+            final Places places,
+            final Vocabulary words,
+            final List<String> sentences) {
+        if (!parts.isEmpty()) {
+            final List<ChunkRow> chunks = chunks(parts);
+            sentences.add(verb + ' '
+                    + Places.listed(parts.stream().map(places::title).toList()) + ": " + words.disks(chunks.size())
+                    + " on "
+                    + words.nodes(chunks.stream().map(ChunkRow::node).distinct().count()) + ", with "
+                    + Text.bytes(chunks.stream()
+                            .mapToLong(chunk -> chunk.capacityAllocated() + chunk.performanceAllocated())
+                            .sum())
+                    + " used");
+        }
+    }
+}

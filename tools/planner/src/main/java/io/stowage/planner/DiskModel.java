@@ -1,0 +1,103 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.codecs.Tier;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.Fleet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a new disk is like. */
+record DiskModel(String pool, long capacityBytes, long performanceBytes) {
+    private static final Comparator<DiskModel> ORDER =
+            Comparator.comparing(DiskModel::pool).thenComparingLong(DiskModel::bytes);
+
+    /** The disks of one new node, or the one new disk: what is commonest among the chunks, with what the addition tells instead. */
+    static List<DiskModel> like(
+            final List<ChunkRow> chunks,
+            final Fleet fleet,
+            final Addition addition,
+            final String pool,
+            final Vocabulary words) {
+        final List<DiskModel> node = commonest(
+                chunks.stream().collect(Collectors.groupingBy(ChunkRow::node)).values().stream()
+                        .map(own -> own.stream()
+                                .map(chunk -> of(chunk, fleet))
+                                .sorted(ORDER)
+                                .toList()),
+                disks -> disks.stream().mapToLong(DiskModel::bytes).sum());
+        final boolean isOneDisk = addition.kind() == Places.Kind.DISK;
+        if (!isOneDisk && addition.disksPerNode() == 0 && addition.diskBytes() == 0) {
+            return node;
+        }
+        final List<String> pools = chunks.stream()
+                .map(chunk -> fleet.poolName(chunk.pool()))
+                .distinct()
+                .sorted()
+                .toList();
+        if (pool.isEmpty() && pools.size() > 1) {
+            throw new ToolException("of which " + words.pool() + " are the new " + words.disk() + "s? Write one of "
+                    + Places.listed(pools.stream()
+                            .map(name -> "'" + words.pool() + ' ' + name + "'")
+                            .toList()) + " at the end of --add");
+        }
+        final DiskModel usual = commonest(chunks.stream().map(chunk -> of(chunk, fleet)), DiskModel::bytes);
+        return Collections.nCopies(
+                isOneDisk ? 1 : addition.disksPerNode() == 0 ? node.size() : addition.disksPerNode(),
+                addition.diskBytes() == 0 ? usual : usual.sized(addition.diskBytes()));
+    }
+
+    /** Of equally common ones the largest: that is what was bought last. */
+    static <T> T commonest(final Stream<T> all, final ToLongFunction<T> size) {
+        return Collections.max(
+                        all.collect(Collectors.groupingBy(one -> one, LinkedHashMap::new, Collectors.counting()))
+                                .entrySet(),
+                        Map.Entry.<T, Long>comparingByValue()
+                                .thenComparingLong(entry -> size.applyAsLong(entry.getKey())))
+                .getKey();
+    }
+
+    private static DiskModel of(final ChunkRow chunk, final Fleet fleet) {
+        return new DiskModel(fleet.poolName(chunk.pool()), chunk.capacityBytes(), chunk.performanceBytes());
+    }
+
+    /** The tiers keep their shares. */
+    private DiskModel sized(final long newBytes) {
+        final long performance = Math.round((double) newBytes * performanceBytes / bytes());
+        return new DiskModel(pool, newBytes - performance, performance);
+    }
+
+    long bytes() {
+        return capacityBytes + performanceBytes;
+    }
+
+    Map<Tier, Long> tiers() {
+        final Map<Tier, Long> tiers =
+                new EnumMap<>(Map.of(Tier.CAPACITY, capacityBytes, Tier.PERFORMANCE, performanceBytes));
+        tiers.values().removeIf(bytes -> bytes == 0);
+        return tiers;
+    }
+
+    /** As in {@code 12 OSDs of 7.3 TiB (hdd), 2 OSDs of 1.7 TiB (ssd)}. */
+    static String describe(final List<DiskModel> disks, final Vocabulary words) {
+        return Places.listed(disks.stream()
+                .collect(Collectors.groupingBy(
+                        disk -> Text.bytes(disk.bytes())
+                                + (disk.pool.equals(Vocabulary.DEFAULT_POOL) ? "" : " (" + disk.pool + ')'),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(kind -> words.disks(kind.getValue()) + " of " + kind.getKey())
+                .toList());
+    }
+}

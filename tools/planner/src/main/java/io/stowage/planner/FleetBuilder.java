@@ -1,0 +1,214 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.CreatePoolEncoder;
+import io.stowage.codecs.DiskGoneEncoder;
+import io.stowage.codecs.LeaveOutOfBalanceEncoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.RegisterChunkReplyDecoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.common.text.Printable;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Puts pools, nodes, chunks and their data into a sandbox, by the commands that operators, daemons and extent managers would send. A command that
+ * is refused ends in a {@link ToolException}.
+ */
+final class FleetBuilder {
+    private static final long ALL_CAPABILITIES = -1L;
+    private static final long SESSION_ID = 1;
+    private static final int ROWS_PER_MESSAGE = 1_000;
+
+    private final LocalEngine local;
+    private final Sender operator;
+    private final Map<Long, List<Holding>> holdingsByWidths = new TreeMap<>();
+
+    /** A chunk that was registered. */
+    record Chunk(int id, int node, IpAddresses.Words ip, int port) {
+        static Chunk of(final ChunkRow row) {
+            return new Chunk(row.chunk(), row.node(), IpAddresses.parse(row.ip()), row.port());
+        }
+    }
+
+    private record Holding(int chunk, int spaceClass, long segments, long bytes) {}
+
+    FleetBuilder(final Sandbox sandbox) {
+        local = sandbox.local();
+        operator = sandbox.operator();
+    }
+
+    /** A name that the engine takes: printable, and short enough. One that is cut keeps a hash of the whole. */
+    static String fitting(final String name) {
+        final String printable = Printable.of(name);
+        if (printable.getBytes(StandardCharsets.UTF_8).length <= Protocol.MAX_NAME_LENGTH) {
+            return printable;
+        }
+        final String hash = '~' + Integer.toHexString(name.hashCode());
+        final CharBuffer cut = CharBuffer.wrap(printable);
+        StandardCharsets.UTF_8
+                .newEncoder()
+                .encode(cut, ByteBuffer.allocate(Protocol.MAX_NAME_LENGTH - hash.length()), true);
+        return printable.substring(0, cut.position()) + hash;
+    }
+
+    void setting(final ConfigKey key, final long value) {
+        require(local.configure(operator, key, value), "setting " + key);
+    }
+
+    void pool(final String name) {
+        require(
+                local.submit(local.begin(new CreatePoolEncoder(), operator)
+                        .name(name)
+                        .encodedLength()),
+                "pool " + name);
+    }
+
+    void node(final IpAddresses.Words ip, final String name, final String zone, final String rack, final String brick) {
+        require(local.registerNode(operator, ip, name, zone, rack, brick), "node " + name);
+    }
+
+    /**
+     * Registers a chunk, which takes no data before {@link #keepAlive}.
+     *
+     * @param id that it has elsewhere; 0: the next one.
+     */
+    Chunk chunk(final int id, final IpAddresses.Words ip, final int port, final String pool) {
+        require(
+                local.registerChunk(new Sender(Role.OPERATOR, id, 0, SESSION_ID), ip, port, pool, 0, ALL_CAPABILITIES),
+                "a chunk of pool " + pool);
+        final RegisterChunkReplyDecoder reply = local.reply(new RegisterChunkReplyDecoder());
+        return new Chunk((int) reply.chunk(), (int) reply.node(), ip, port);
+    }
+
+    /** The chunk tells the bytes of its tiers, and whether it has an error. */
+    void keepAlive(final Chunk chunk, final Map<Tier, Long> capacities, final boolean warns) {
+        final KeepAliveWriter alive = local.keepAlive(daemon(chunk), -1);
+        alive.fields().capabilities(ALL_CAPABILITIES).warning(warns ? BooleanType.TRUE : BooleanType.FALSE);
+        capacities.forEach(alive::tier);
+        require(local.submit(alive.encodedLength()), chunk);
+    }
+
+    /** Makes a chunk LOST. Its node must not be in maintenance. */
+    void lose(final Chunk chunk) {
+        final DiskGoneEncoder gone = local.begin(new DiskGoneEncoder(), daemon(chunk));
+        gone.ip().high(chunk.ip().high()).low(chunk.ip().low());
+        require(local.submit(gone.port(chunk.port()).encodedLength()), chunk);
+    }
+
+    /** Makes a chunk DISCONNECTED without waiting: that is what a missing disk is while its node is in maintenance. */
+    void silence(final Chunk chunk) {
+        maintenance(chunk.node(), true);
+        lose(chunk);
+        maintenance(chunk.node(), false);
+    }
+
+    void maintenance(final int node, final boolean on) {
+        require(local.maintenance(operator, node, on), "the maintenance of node " + node);
+    }
+
+    void isolate(final Chunk chunk) {
+        require(local.isolate(operator, chunk.id(), true), chunk);
+    }
+
+    void leaveOut(final Chunk chunk) {
+        final LeaveOutOfBalanceEncoder command = local.begin(new LeaveOutOfBalanceEncoder(), operator);
+        require(local.submit(command.chunk(chunk.id()).on(BooleanType.TRUE).encodedLength()), chunk);
+    }
+
+    /** Makes a chunk REMOVING. That is never refused for want of room. */
+    void drain(final Chunk chunk) {
+        require(local.removeChunk(operator, chunk.id()), chunk);
+    }
+
+    /**
+     * Notes thick data on a chunk, for {@link #report}.
+     *
+     * @param widths of the pool's extents: bit w stands for w segments; 0: not known.
+     */
+    void hold(
+            final Chunk chunk,
+            final Tier tier,
+            final Priority priority,
+            final long segments,
+            final long bytes,
+            final long widths) {
+        if (bytes > 0) {
+            holdingsByWidths
+                    .computeIfAbsent(widths, first -> new ArrayList<>())
+                    .add(new Holding(chunk.id(), SpaceClass.of(tier, Provision.THICK, priority), segments, bytes));
+        }
+    }
+
+    /** Reports all that was noted, once. A report tells widths for all its pools alike, so each set of them has an extent manager, from id 1 on. */
+    void report() {
+        report(1);
+    }
+
+    /** The same, where the ids below this one have reported already. */
+    void report(final int firstId) {
+        int id = firstId;
+        for (final Map.Entry<Long, List<Holding>> each : holdingsByWidths.entrySet()) {
+            report(new Sender(Role.EXTENT_MANAGER, id++, 1, SESSION_ID), each.getValue(), each.getKey());
+        }
+    }
+
+    private void report(final Sender em, final List<Holding> holdings, final long widths) {
+        final String what = "the report of what the disks hold";
+        require(local.connectEm(em), what);
+        require(local.reportBegin(em, 1), what);
+        long checksum = 0;
+        for (int from = 0; from < holdings.size(); from += ROWS_PER_MESSAGE) {
+            final SpaceRowsWriter rows = local.reportRows(em, 1);
+            for (final Holding row : holdings.subList(from, Math.min(holdings.size(), from + ROWS_PER_MESSAGE))) {
+                checksum += rows.row(row.chunk(), row.spaceClass(), row.segments(), row.bytes(), 0, 0);
+            }
+            require(local.submit(rows.encodedLength()), what);
+        }
+        final ReportSpaceEndEncoder end = local.begin(new ReportSpaceEndEncoder(), em)
+                .version(1)
+                .checksum(checksum)
+                .rowCount(holdings.size())
+                .widths(widths);
+        require(local.submit(end.encodedLength()), what);
+    }
+
+    private static Sender daemon(final Chunk chunk) {
+        return new Sender(Role.CHUNK, chunk.id(), 1, SESSION_ID);
+    }
+
+    private void require(final ResultCode result, final Chunk chunk) {
+        if (result != ResultCode.OK) {
+            require(result, "chunk " + chunk.id());
+        }
+    }
+
+    private void require(final ResultCode result, final String what) {
+        if (result != ResultCode.OK) {
+            final ReplyHeaderDecoder reply =
+                    new ReplyHeaderDecoder().wrap(local.reply(), MessageHeaderEncoder.ENCODED_LENGTH);
+            throw new ToolException("the plan's engine refuses " + what + ": " + result + " / " + reply.reason());
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceRole;
+import io.stowage.common.text.ToolException;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.server.health.Fleet;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to the what-ifs.
+ *
+ * @param changes        a sentence on each, as it was understood.
+ * @param bytesPerSecond that a disk is taken to read and write for moves.
+ * @param today          from when growth counts.
+ */
+public record Forecast(
+        List<String> changes, long bytesPerSecond, @Nullable Growth growth, LocalDate today, List<PoolOutcome> pools) {
+    /** Leaves the sandbox as it is. */
+    static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf asked, final LocalDate today) {
+        final Understood understood = before.understood();
+        final long speed = asked.bytesPerSecond();
+        if (before.today().isEmpty()) {
+            throw new ToolException(
+                    "no disk has told its size yet; for a cluster that does not exist, plan with a table by --of");
+        }
+        final int furtherChunks = (asked.additions().isEmpty() ? 0 : Addition.MAX_DISKS)
+                + understood.undersized().stream()
+                        .mapToInt(pool -> pool.missingCopies() * pool.partCount())
+                        .sum();
+        try (Sandbox changed = StateCopy.of(sandbox, furtherChunks, Set.of(), Map.of())) {
+            final Fleet fleet = Fleet.of(changed.queries());
+            final Places places = new Places(fleet, changed.diskNames(), understood);
+            final Growth growth =
+                    asked.growth() == null ? null : Growth.read(asked.growth(), understood.redundancy(), places);
+            final List<String> changes =
+                    new ArrayList<>(Changes.apply(asked, changed, fleet, places, understood.words()));
+            InventoryLoader.addMissingCopies(changed, understood.undersized());
+            for (final PoolFigures pool : before.today()) {
+                final Undersized lack = understood.undersized(pool.room().name());
+                if (lack != null) {
+                    changes.add("make the copies that "
+                            + (before.today().size() == 1
+                                    ? "are missing"
+                                    : understood.words().title(pool.room()) + " lacks")
+                            + " today: " + lack.some(lack.missingCopies()));
+                }
+            }
+            if (growth != null) {
+                changes.add(growth.sentence(understood));
+            }
+            final Map<List<Object>, Moves> moves = Moves.of(changed, Fleet.of(changed.queries()), understood);
+            final List<PoolFigures> after = settle(changed, moves.values());
+            final List<PoolOutcome> pools = new ArrayList<>();
+            for (final PoolFigures pool : before.today()) {
+                final Moves own = Objects.requireNonNull(moves.get(
+                        List.<Object>of(pool.room().name(), pool.room().tier())));
+                final PoolFigures then = own.isFeasible() ? pool.in(after) : null;
+                final Long days = then == null
+                                || growth == null
+                                || !growth.goesTo(pool.room().name())
+                        ? null
+                        : newBytes(then, understood.redundancy()) / growth.rawBytesPerDay();
+                pools.add(new PoolOutcome(pool, own, then, Math.ceilDiv(own.busiestBytes(), speed), days));
+            }
+            return new Forecast(changes, speed, growth, today, pools);
+        }
+    }
+
+    /** The engine learns the redundancy from the data, so in an empty pool it cannot tell that there are too few nodes. */
+    static long newBytes(final PoolFigures pool, final @Nullable Redundancy redundancy) {
+        return redundancy != null && pool.places() < redundancy.segments()
+                ? 0
+                : pool.room().newBytes();
+    }
+
+    /** The figures of a copy in which each chunk holds its target, and those that leave are gone. */
+    private static List<PoolFigures> settle(final Sandbox changed, final Collection<Moves> pools) {
+        final Set<Integer> gone = new HashSet<>();
+        final Map<List<Object>, Long> bytes = new HashMap<>();
+        for (final Moves pool : pools) {
+            if (pool.isFeasible()) {
+                pool.putEnd(bytes);
+            }
+            for (final TargetRow row : pool.targets()) {
+                if (row.role() == BalanceRole.LOST || row.role() == BalanceRole.LEAVES) {
+                    gone.add(row.chunk());
+                }
+            }
+        }
+        try (Sandbox settled = StateCopy.of(changed, 0, gone, bytes)) {
+            return PoolFigures.of(settled);
+        }
+    }
+
+    public boolean isFeasible() {
+        return pools.stream().allMatch(pool -> pool.moves().isFeasible());
+    }
+
+    /** Pools move side by side. */
+    long seconds() {
+        return pools.stream().mapToLong(PoolOutcome::seconds).max().orElse(0);
+    }
+
+    long movedBytes() {
+        return pools.stream().mapToLong(pool -> pool.moves().totalBytes()).sum();
+    }
+}

@@ -1,0 +1,63 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.common.text.Typed;
+import io.stowage.planner.inventory.Redundancy;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How fast data grows.
+ *
+ * @param netBytesPerDay of users' data, before redundancy; null where the redundancy is not known.
+ * @param rawBytesPerDay on the disks, with all copies.
+ * @param pool           that takes it; empty: each is asked as if it took all.
+ */
+record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
+    private static final Pattern WRITTEN =
+            Pattern.compile("(?i)(?:by\\s+)?(.+?)(?:\\s+(?:in|to)\\s+(?:(?:pool|class)\\s+)?(.+))?");
+    private static final Pattern BASIS = Pattern.compile("(?i)[\\s,]+(raw|net)\\b");
+
+    /** Reads {@code RATE [raw|net] [in POOL]}. Without a word it is users' data, where the redundancy is known. */
+    static Growth read(final String text, final @Nullable Redundancy redundancy, final Places places) {
+        try {
+            final Matcher written = WRITTEN.matcher(Typed.value(text));
+            if (!written.matches()) {
+                throw new IllegalArgumentException("it is empty");
+            }
+            final Matcher basis = BASIS.matcher(written.group(1));
+            final boolean isRaw = basis.find() ? basis.group(1).equalsIgnoreCase("raw") : redundancy == null;
+            final long bytes = Rate.read(basis.replaceFirst("")).bytesIn(Rate.DAY_SECONDS);
+            final String pool = written.group(2) == null ? "" : places.pool(written.group(2));
+            if (isRaw) {
+                return new Growth(redundancy == null ? null : redundancy.netBytes(bytes), bytes, pool);
+            }
+            if (redundancy == null) {
+                throw new ToolException(
+                        "how much of the disks net data takes is not known; tell it by --redundancy 3 or 4+2");
+            }
+            return new Growth(
+                    bytes, Math.round((double) bytes * redundancy.segments() / redundancy.dataSegments()), pool);
+        } catch (final IllegalArgumentException wrong) {
+            throw new ToolException(
+                    "--grow '" + text + "' cannot be used: " + wrong.getMessage() + "; an example is 2TiB/day", wrong);
+        }
+    }
+
+    boolean goesTo(final String name) {
+        return pool.isEmpty() || pool.equals(name);
+    }
+
+    String sentence(final Understood understood) {
+        final String raw = Text.bytes(rawBytesPerDay) + " a day on the "
+                + understood.words().disk() + 's';
+        return "grow by "
+                + (netBytesPerDay == null
+                        ? raw + ", all copies counted"
+                        : Text.bytes(netBytesPerDay) + " of data a day before redundancy, which is " + raw + " with "
+                                + understood.redundancy())
+                + (pool.isEmpty() ? "" : ", in " + understood.words().pool() + ' ' + pool);
+    }
+}

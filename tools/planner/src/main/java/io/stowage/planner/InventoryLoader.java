@@ -1,0 +1,176 @@
+package io.stowage.planner;
+
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.Setting;
+import io.stowage.planner.inventory.Disk;
+import io.stowage.planner.inventory.Inventory;
+import io.stowage.planner.inventory.Place;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.planner.inventory.Vocabulary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Makes a cluster of an inventory, with Stowage's default settings: a pool for each class of disks, and a chunk for each disk that is not out. */
+public final class InventoryLoader {
+    private static final int MAX_POOLS = 1_000;
+    private static final int MAX_PORT = 65_535;
+
+    /** Of private IPv6 addresses; nobody is ever spoken to there. */
+    private static final long ADDRESS_PREFIX = 0xFD57_0001_0000_0000L;
+
+    private static final long MISSING_PREFIX = 0xFD57_0003_0000_0000L;
+
+    private final Sandbox sandbox;
+    private final FleetBuilder fleet;
+    private final Redundancy redundancy;
+    private final Set<Integer> inMaintenance = new TreeSet<>();
+
+    private InventoryLoader(final Sandbox sandbox, final Redundancy redundancy) {
+        this.sandbox = sandbox;
+        this.redundancy = redundancy;
+        fleet = new FleetBuilder(sandbox);
+    }
+
+    /** The result is to be closed. */
+    public static Sandbox load(final Inventory inventory) {
+        final List<Disk> disks = inventory.disks().stream()
+                .filter(disk -> disk.state() != Disk.State.OUT)
+                .toList();
+        final Map<Place, List<Disk>> nodes =
+                disks.stream().collect(Collectors.groupingBy(Disk::place, LinkedHashMap::new, Collectors.toList()));
+        final List<String> pools =
+                disks.stream().map(InventoryLoader::pool).distinct().sorted().toList();
+        if (pools.size() > MAX_POOLS) {
+            throw new ToolException("there are " + Text.count(pools.size()) + " classes of disks, and a plan takes "
+                    + Text.count(MAX_POOLS) + " pools; make one of all by --one-pool");
+        }
+        final Sandbox sandbox = Sandbox.empty(
+                nodes.size(),
+                disks.stream().mapToInt(InventoryLoader::partCount).sum(),
+                pools.size());
+        try {
+            new InventoryLoader(sandbox, Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL))
+                    .load(pools, nodes);
+            return sandbox;
+        } catch (final RuntimeException e) {
+            sandbox.close();
+            throw e;
+        }
+    }
+
+    /** Puts each missing copy on a node of its own that is lost and leaves, so that the engine finds room for it as for any rebuild. */
+    static void addMissingCopies(final Sandbox sandbox, final List<Undersized> pools) {
+        final FleetBuilder fleet = new FleetBuilder(sandbox);
+        final List<FleetBuilder.Chunk> chunks = new ArrayList<>();
+        long number = 0;
+        for (final Undersized pool : pools) {
+            for (int copy = 0; copy < pool.missingCopies(); copy++) {
+                final IpAddresses.Words ip = new IpAddresses.Words(MISSING_PREFIX, ++number);
+                fleet.node(
+                        ip,
+                        "(missing copy " + number + ')',
+                        FleetBuilder.fitting(pool.place().zone()),
+                        FleetBuilder.fitting(pool.place().rack()),
+                        "");
+                for (int part = 0; part < pool.partCount(); part++) {
+                    final FleetBuilder.Chunk chunk = fleet.chunk(0, ip, part + 1, pool.pool());
+                    final long bytes = share(pool.copyBytes(), pool.partCount(), part);
+                    fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, bytes), false);
+                    hold(fleet, chunk, bytes, pool.redundancy());
+                    chunks.add(chunk);
+                }
+            }
+        }
+        // All data of an inventory has one width, so one extent manager has reported it.
+        fleet.report(2);
+        chunks.forEach(fleet::lose);
+        chunks.forEach(fleet::drain);
+    }
+
+    private static void hold(
+            final FleetBuilder fleet, final FleetBuilder.Chunk chunk, final long bytes, final Redundancy redundancy) {
+
+        final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
+        fleet.hold(
+                chunk,
+                Tier.CAPACITY,
+                Priority.NORMAL,
+                Math.ceilDiv(bytes, segmentBytes),
+                bytes,
+                1L << redundancy.segments());
+    }
+
+    private void load(final List<String> pools, final Map<Place, List<Disk>> nodes) {
+        pools.forEach(fleet::pool);
+        long number = 0;
+        for (final Map.Entry<Place, List<Disk>> node : nodes.entrySet()) {
+            addNode(new IpAddresses.Words(ADDRESS_PREFIX, ++number), node.getKey(), node.getValue());
+        }
+        inMaintenance.forEach(node -> fleet.maintenance(node, true));
+        fleet.report();
+        if (nodes.values().stream().flatMap(List::stream).anyMatch(disk -> partCount(disk) > 1)) {
+            sandbox.notes()
+                    .add("What is listed as one disk of more than " + Text.bytes(Limits.MAX_BYTES)
+                            + " counts as several of equal size.");
+        }
+    }
+
+    private void addNode(final IpAddresses.Words ip, final Place place, final List<Disk> disks) {
+        if (disks.stream().mapToInt(InventoryLoader::partCount).sum() > MAX_PORT) {
+            throw new ToolException("node " + place.node() + " has more than " + Text.count(MAX_PORT)
+                    + " disks, the most that a node can have");
+        }
+        fleet.node(
+                ip,
+                FleetBuilder.fitting(place.node()),
+                FleetBuilder.fitting(place.zone()),
+                FleetBuilder.fitting(place.rack()),
+                "");
+        int port = 0;
+        for (final Disk disk : disks) {
+            for (int part = 0; part < partCount(disk); part++) {
+                fill(fleet.chunk(0, ip, ++port, pool(disk)), disk, part);
+            }
+        }
+    }
+
+    private void fill(final FleetBuilder.Chunk chunk, final Disk disk, final int part) {
+        sandbox.diskNames().put(chunk.id(), disk.title());
+        fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, share(disk.capacityBytes(), partCount(disk), part)), false);
+        final long used = share(Math.max(0, disk.usedBytes()), partCount(disk), part);
+        hold(fleet, chunk, used, redundancy);
+        switch (disk.state()) {
+            case UP, OUT -> {}
+            case MAINTENANCE -> inMaintenance.add(chunk.node());
+            case DRAINING -> fleet.drain(chunk);
+            case DOWN -> fleet.lose(chunk);
+        }
+    }
+
+    static String pool(final Disk disk) {
+        final String name = disk.deviceClass();
+        return name.isEmpty() || name.equalsIgnoreCase(Vocabulary.DEFAULT_POOL)
+                ? Vocabulary.DEFAULT_POOL
+                : FleetBuilder.fitting(name);
+    }
+
+    /** A datanode that is listed as one disk may be larger than a chunk can be. */
+    private static int partCount(final Disk disk) {
+        return (int) Math.ceilDiv(Math.max(disk.capacityBytes(), disk.usedBytes()), Limits.MAX_BYTES);
+    }
+
+    private static long share(final long bytes, final int partCount, final int part) {
+        return bytes / partCount + (part < bytes % partCount ? 1 : 0);
+    }
+}

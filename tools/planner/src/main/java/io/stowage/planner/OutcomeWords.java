@@ -1,0 +1,298 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.common.text.Text;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.planner.inventory.Vocabulary;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** What becomes of a pool, for somebody who does not know Stowage: a table of before and after, and a paragraph on each thing that happens. */
+final class OutcomeWords {
+    private static final int LABEL_WIDTH = 25;
+
+    /** A smaller difference in fill needs no explanation. */
+    private static final int NOTICED_PPM = 20_000;
+
+    /** A larger one is more than balance leaves by default, on disks of a usual size. */
+    private static final int FAR_APART_PPM = 100_000;
+
+    private final Understood understood;
+    private final Vocabulary words;
+    private final Forecast forecast;
+
+    OutcomeWords(final Understood understood, final Forecast forecast) {
+        this.understood = understood;
+        this.forecast = forecast;
+        words = understood.words();
+    }
+
+    List<String> lines(final PoolOutcome pool, final int width) {
+        final List<String> lines = new ArrayList<>(table(pool));
+        final Map<String, String> paragraphs = new LinkedHashMap<>();
+        final Moves moves = pool.moves();
+        final PoolFigures after = pool.after();
+        if (moves.undersized() != null) {
+            paragraphs.put("today", moves.undersized().sentence(words));
+        }
+        if (!moves.fits()) {
+            paragraphs.put("missing", missing(pool));
+        }
+        paragraphs.put(moves.isFeasible() ? "moves" : "to move", moves(moves));
+        if (moves.isFeasible() && moves.totalBytes() > 0) {
+            paragraphs.put("time", time(pool));
+        }
+        final LossRisk risk = moves.risk();
+        if (risk != null) {
+            paragraphs.put("lost", lost(risk) + ". This is from sums: where each copy stands is not known");
+            paragraphs.put(
+                    "degraded",
+                    "up to " + amount(risk.degradedBytes(), risk) + " lack some of their redundancy"
+                            + (moves.isFeasible()
+                                    ? " until the rebuild ends"
+                                    : moves.fits()
+                                            ? ""
+                                            : "; about "
+                                                    + Text.bytes(Math.min(
+                                                            moves.completedBytes() + moves.rebuiltBytes(),
+                                                            moves.data(moves.missingBytes())))
+                                                    + " of copies cannot be rebuilt until what is missing is added"));
+        }
+        if (moves.isFeasible() && moves.isLessSpread()) {
+            paragraphs.put(
+                    "spread",
+                    "too few racks or zones are left, or have the free space, to keep copies as far apart as now. Stowage puts more of them into one"
+                            + (understood.disks().isEmpty()
+                                    ? ""
+                                    : "; a rule that demands one copy in each would leave the data degraded"));
+        } else if (after != null
+                && after.areNodesApart()
+                && after.room().nodes() == after.worst().widest()
+                && after.fullestPpm() - after.emptiestPpm() > NOTICED_PPM
+                && moves.balance().boundChunks() > 0) {
+            paragraphs.put(
+                    "uneven",
+                    "with " + words.nodes(after.room().nodes()) + " for as many copies, each " + words.node()
+                            + " holds one copy of everything, whatever its size; the smallest limits the room");
+        } else if (moves.isFeasible()
+                && moves.balance().boundChunks() > 0
+                && moves.balance().fullestAfterPpm() - moves.balance().emptiestAfterPpm() > NOTICED_PPM) {
+            paragraphs.put(
+                    "uneven",
+                    words.disks(moves.balance().boundChunks())
+                            + " cannot be as full as the others, or as empty: copies must stay in different "
+                            + words.node() + "s, racks and zones, and these differ in size");
+        } else if (after != null
+                && after.fullestPpm() - after.emptiestPpm() > FAR_APART_PPM
+                && moves.balancedBytes() == 0
+                && moves.balance().leftOutChunks() == 0) {
+            paragraphs.put(
+                    "uneven",
+                    "Stowage moves data in pieces, and leaves alone "
+                            + (words.disk().equals("OSD") ? "an " : "a ") + words.disk()
+                            + " that is only a few pieces or a few percent off its share");
+        }
+        if (after != null && Forecast.newBytes(after, understood.redundancy()) == 0) {
+            paragraphs.put("new data", PoolWords.newData(after, understood.redundancy(), words));
+        }
+        if (pool.days() != null) {
+            paragraphs.put("room", lasts(pool));
+        }
+        final String survives = PoolWords.survives(pool.before());
+        if (!survives.isEmpty()) {
+            paragraphs.put("survives", "today: " + survives);
+        }
+        paragraphs.put(
+                "assumed",
+                PoolWords.assumedSpread(pool.before().room(), words)
+                        + " today, and over those in service afterwards; moves that only improve the spread are not counted");
+        lines.add("");
+        paragraphs.forEach((label, text) -> lines.add(Text.wrap("  " + padded(label, 10), text, width)));
+        return lines;
+    }
+
+    private List<String> table(final PoolOutcome pool) {
+        final Redundancy redundancy = understood.redundancy();
+        final Map<String, Function<PoolFigures, String>> rows = new LinkedHashMap<>();
+        rows.put(
+                "in service",
+                one -> words.disks(one.room().chunks()) + " on "
+                        + words.nodes(one.room().nodes()));
+        rows.put("capacity", one -> Text.bytes(one.room().capacityBytes()));
+        rows.put(
+                "fill, mean",
+                one -> Text.percent(one.room().allocatedBytes(), one.room().capacityBytes()));
+        rows.put("  fullest " + words.disk(), one -> Text.percent(one.fullestPpm(), 1_000_000));
+        rows.put("  emptiest " + words.disk(), one -> Text.percent(one.emptiestPpm(), 1_000_000));
+        rows.put("new data may take, raw", one -> Text.bytes(Forecast.newBytes(one, redundancy)));
+        if (redundancy != null) {
+            rows.put("  before redundancy", one -> Text.bytes(redundancy.netBytes(Forecast.newBytes(one, redundancy))));
+        }
+        rows.put("free space to rebuild", this::losable);
+        final PoolFigures after = pool.after();
+        final int column = 3
+                + rows.values().stream()
+                        .mapToInt(cell -> cell.apply(pool.before()).length())
+                        .max()
+                        .orElseThrow();
+        final List<String> lines = new ArrayList<>();
+        lines.add("  " + padded("", LABEL_WIDTH) + padded("before", column)
+                + (after != null
+                        ? "after"
+                        : pool.moves().isFeasible() ? "after: none is left" : "after: cannot be reached"));
+        rows.forEach((label, cell) -> lines.add(("  " + padded(label, LABEL_WIDTH)
+                        + padded(cell.apply(pool.before()), column) + (after == null ? "" : cell.apply(after)))
+                .stripTrailing()));
+        return lines;
+    }
+
+    private String losable(final PoolFigures pool) {
+        if (pool.room().allocatedBytes() == 0) {
+            return "nothing is stored";
+        }
+        if (pool.worst().widest() == 1) {
+            return "no second copy";
+        }
+        if (pool.isUnprotected()) {
+            return "nothing: some data has no spare copy";
+        }
+        final List<String> ways = PoolWords.losable(pool.room(), words);
+        if (!ways.isEmpty()) {
+            return String.join(" or ", ways);
+        }
+        // With as many nodes as copies, only another disk of the same node can take a lost one.
+        final boolean lacksSpare = pool.places() < pool.worst().widest()
+                || pool.room().chunks() == pool.worst().widest();
+        return lacksSpare ? "nothing: no spare " + pool.place(words) : "nothing: too little room";
+    }
+
+    String missing(final PoolOutcome pool) {
+        final Moves moves = pool.moves();
+        final String place = pool.before().place(words);
+        final String room = "about " + Text.bytes(moves.missingBytes());
+        final DrainRow drain = Objects.requireNonNull(moves.drain());
+        if (moves.missingNodes() == 0) {
+            return room + " more room in all, on new " + words.node() + "s or the smallest ones";
+        }
+        return Text.count(moves.missingNodes(), "more " + place)
+                + (moves.missingBytes() == 0
+                        ? ""
+                        : " with " + room + " of room" + (moves.missingNodes() == 1 ? "" : " in all"))
+                + ": the data needs "
+                + Text.count(Math.max(1, drain.widest()), place) + " to keep its copies apart, and would have "
+                + Text.count(drain.places()) + " in service";
+    }
+
+    private String moves(final Moves moves) {
+        if (moves.totalBytes() == 0) {
+            return moves.dataShare() == 0
+                    ? "nothing: only metadata is stored"
+                    : "nothing: no " + words.disk() + " is far enough from its share";
+        }
+        final List<String> parts = new ArrayList<>();
+        if (moves.completedBytes() > 0) {
+            parts.add(Text.bytes(moves.completedBytes()) + " to make the copies that are missing today");
+        }
+        if (moves.rebuiltBytes() > 0) {
+            parts.add(Text.bytes(moves.rebuiltBytes()) + " to rebuild what is lost");
+        }
+        if (moves.drainedBytes() > 0) {
+            parts.add(Text.bytes(moves.drainedBytes()) + " off what is drained");
+        }
+        if (moves.balancedBytes() > 0 && moves.isFeasible()) {
+            parts.add(Text.bytes(moves.balancedBytes()) + " to even out the fill");
+        }
+        return String.join(", ", parts)
+                + (understood.disks().isEmpty()
+                        ? ""
+                        : "; " + (understood.source().equals("Ceph") ? "CRUSH" : "your system") + " may move more");
+    }
+
+    private String time(final PoolOutcome pool) {
+        final Redundancy redundancy = understood.redundancy();
+        return about(pool.seconds()) + ", an estimate: the busiest "
+                + (words.hasOneDiskPerNode() ? words.node() : words.disk()) + " reads and writes "
+                + Text.bytes(pool.moves().busiestBytes()) + " at " + Text.bytes(forecast.bytesPerSecond())
+                + "/s (--speed)"
+                + (redundancy != null
+                                && redundancy.dataSegments() > 1
+                                && pool.moves().completedBytes() + pool.moves().rebuiltBytes() > 0
+                        ? "; not counted is that the code reads " + redundancy.dataSegments()
+                                + " bytes for each that it rebuilds"
+                        : "");
+    }
+
+    String lost(final LossRisk risk) {
+        final String most = "up to " + amount(risk.mostLostBytes(), risk);
+        return switch (risk.verdict()) {
+            case NONE -> "no data for good if all its copies exist and are on different " + words.node() + 's';
+            case NONE_IF_SPREAD_OVER_RACKS ->
+                "no data for good if its copies are spread evenly over the racks; else " + most;
+            case NONE_IF_SPREAD_OVER_ZONES ->
+                "no data for good if its copies are spread evenly over the zones; else " + most;
+            case POSSIBLE -> most + " for good: " + whatIsLost();
+            case CERTAIN ->
+                (risk.leastLostBytes() >= risk.mostLostBytes()
+                                ? amount(risk.mostLostBytes(), risk)
+                                : "at least " + Text.bytes(risk.leastLostBytes()) + " and " + most)
+                        + " for good";
+        };
+    }
+
+    private String whatIsLost() {
+        final Redundancy redundancy = understood.redundancy();
+        final String where = " on the lost " + words.disk() + 's';
+        if (redundancy == null) {
+            return "any data that has too many of its copies" + where + " (--redundancy tells how many that is)";
+        }
+        return "any data that has "
+                + (redundancy.dataSegments() == 1
+                        ? "all its copies"
+                        : "fewer than " + redundancy.dataSegments() + " shards left without those")
+                + where;
+    }
+
+    private static String amount(final long bytes, final LossRisk risk) {
+        return Text.bytes(bytes) + (risk.isNet() ? " of data" : " (all copies counted)");
+    }
+
+    String lasts(final PoolOutcome pool) {
+        final long days = Objects.requireNonNull(pool.days());
+        if (Forecast.newBytes(Objects.requireNonNull(pool.after()), understood.redundancy()) == 0) {
+            return "none to grow into";
+        }
+        final LocalDate until = pool.until(forecast.today());
+        final boolean isOneOfSeveral =
+                forecast.pools().stream().filter(other -> other.days() != null).count() > 1;
+        return (days == 0
+                        ? "lasts less than a day"
+                        : until == null
+                                ? "lasts over 100 years"
+                                : "lasts " + Text.count(days, "day") + ", until " + until)
+                + (isOneOfSeveral
+                        ? ", if all growth goes to " + words.title(pool.before().room())
+                        : "");
+    }
+
+    /** No more exact than an estimate is. */
+    static String about(final long seconds) {
+        if (seconds < 60) {
+            return "less than a minute";
+        }
+        final long minutes = Math.round(seconds / 60.0);
+        final long hours = Math.round(seconds / 3_600.0);
+        return "about "
+                + (minutes < 120
+                        ? Text.count(minutes, "minute")
+                        : hours < 72 ? Text.count(hours, "hour") : Text.count(Math.round(hours / 24.0), "day"));
+    }
+
+    private static String padded(final String text, final int width) {
+        return text + " ".repeat(Math.max(0, width - text.length()));
+    }
+}

@@ -1,0 +1,43 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The answer of {@code plan}: first what was understood, then how the pools stand today. */
+record PlanPage(Understood understood, List<PoolFigures> today) implements Page {
+    private static final int MIN_WIDTH = 40;
+    private static final int MAX_WIDTH = 120;
+
+    static int width(final Look look) {
+        return Math.clamp(look.width(), MIN_WIDTH, MAX_WIDTH);
+    }
+
+    @Override
+    public Map<String, @Nullable Object> json() {
+        return Json.object(
+                "understood", understood.json(),
+                "today",
+                        today.stream()
+                                .map(pool -> pool.json(understood.redundancy()))
+                                .toList());
+    }
+
+    @Override
+    public String text(final Look look) {
+        final int width = width(look);
+        final List<String> lines = new ArrayList<>(List.of("Understood"));
+        lines.addAll(understood.lines(width));
+        lines.add("");
+        lines.add("Today" + understood.caveat());
+        if (today.isEmpty()) {
+            lines.add("  no disk has told its size yet");
+        }
+        today.forEach(pool -> lines.addAll(PoolWords.of(pool, understood, width)));
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,70 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Json;
+import io.stowage.planner.inventory.Redundancy;
+import java.time.LocalDate;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of a tier of a pool.
+ *
+ * @param after   once all has moved; null where that cannot be, or no disk is left.
+ * @param seconds that the moves take, an estimate.
+ * @param days    for which the room lasts afterwards; null: not asked, or there is no afterwards.
+ */
+record PoolOutcome(
+        PoolFigures before,
+        Moves moves,
+        @Nullable PoolFigures after,
+        long seconds,
+        @Nullable Long days) {
+    /** Beyond this no date is told. */
+    static final long MOST_DAYS = 36_525;
+
+    @Nullable
+    LocalDate until(final LocalDate today) {
+        return days == null || days > MOST_DAYS ? null : today.plusDays(days);
+    }
+
+    Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy, final LocalDate today) {
+        final LossRisk risk = moves.risk();
+        return Json.object(
+                "pool",
+                before.room().name(),
+                "tier",
+                before.room().tier(),
+                "feasible",
+                moves.isFeasible(),
+                "tight",
+                moves.isTight(),
+                "missingBytes",
+                moves.missingBytes(),
+                "missingNodes",
+                moves.missingNodes(),
+                "lessSpread",
+                moves.isLessSpread(),
+                "completedBytes",
+                moves.completedBytes(),
+                "rebuiltBytes",
+                moves.rebuiltBytes(),
+                "drainedBytes",
+                moves.drainedBytes(),
+                "balancedBytes",
+                moves.balancedBytes(),
+                "busiestBytes",
+                moves.isFeasible() ? moves.busiestBytes() : null,
+                "estimatedSeconds",
+                moves.isFeasible() ? seconds : null,
+                "loss",
+                risk == null ? null : risk.json(),
+                "roomDays",
+                days,
+                "roomUntil",
+                until(today),
+                "before",
+                before.json(redundancy),
+                "after",
+                after == null ? null : after.json(redundancy));
+    }
+}

@@ -1,0 +1,150 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.codecs.FailureDomain;
+import io.stowage.common.text.Text;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The figures of a pool for somebody who does not know Stowage: a chunk is a disk. */
+final class PoolWords {
+    private PoolWords() {}
+
+    /** A heading, and a paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
+    static List<String> of(final PoolFigures pool, final Understood understood, final int width) {
+        final Vocabulary words = understood.words();
+        final HeadroomRow room = pool.room();
+        final List<String> lines = new ArrayList<>(List.of(
+                "  " + words.title(room) + ": "
+                        + words.disks(pool.diskCount())
+                        + (room.chunks() == pool.diskCount()
+                                ? ""
+                                : ", " + Text.count(room.chunks()) + " of them in service")
+                        + " on " + words.nodes(room.nodes()),
+                Text.wrap("    fill      ", fill(pool, words), width),
+                Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width)));
+        final String survives = survives(pool);
+        if (!survives.isEmpty()) {
+            lines.add(Text.wrap("    survives  ", survives, width));
+        }
+        lines.add(Text.wrap("    rebuild   ", rebuild(pool, words), width));
+        lines.add(Text.wrap("    assumed   ", assumedSpread(room, words), width));
+        final Undersized undersized = understood.undersized(room.name());
+        if (undersized != null) {
+            lines.add(1, Text.wrap("    copies    ", undersized.sentence(words), width));
+        }
+        return lines;
+    }
+
+    private static String fill(final PoolFigures pool, final Vocabulary words) {
+        final HeadroomRow room = pool.room();
+        return Text.bytes(room.allocatedBytes()) + " of " + Text.bytes(room.capacityBytes()) + ", "
+                + Text.percent(room.allocatedBytes(), room.capacityBytes())
+                + (room.allocatedBytes() == 0
+                        ? ""
+                        : "; the fullest " + words.disk() + " is " + pool.fullestName() + ", "
+                                + Text.percent(pool.fullestPpm(), 1_000_000));
+    }
+
+    static String newData(final PoolFigures pool, final @Nullable Redundancy redundancy, final Vocabulary words) {
+        final HeadroomRow room = pool.room();
+        if (redundancy != null && pool.places() < redundancy.segments()) {
+            return "none: with " + redundancy + " it takes " + Text.count(redundancy.segments(), pool.place(words))
+                    + inService(pool);
+        }
+        if (room.newBytes() == 0) {
+            return room.keptBytes() > 0
+                    ? "none: the rest is kept free for a rebuild"
+                    : "none: too few " + pool.place(words) + "s have room";
+        }
+        return "may take " + Text.bytes(room.newBytes()) + " of the " + words.disk() + 's'
+                + (redundancy == null
+                        ? ""
+                        : ", which is " + Text.bytes(redundancy.netBytes(room.newBytes())) + " of data with "
+                                + redundancy)
+                + (room.keptBytes() == 0
+                        ? ""
+                        : "; " + Text.bytes(room.keptBytes()) + " more are kept free for a rebuild");
+    }
+
+    /** Only spread reports show this; empty where there is no data. */
+    static String survives(final PoolFigures pool) {
+        final PoolSafety reported = pool.reported();
+        if (reported != null) {
+            return SurvivalWords.statement(reported);
+        }
+        return pool.room().allocatedBytes() == 0 ? "" : "not known: an inventory does not show where the copies are";
+    }
+
+    /** As in {@code copies are spread as evenly as possible over 9 hosts in 3 racks}. */
+    static String assumedSpread(final HeadroomRow room, final Vocabulary words) {
+        return "copies are spread as evenly as possible over "
+                + (room.nodes() == 1 ? words.disks(room.chunks()) + " on " : "") + words.nodes(room.nodes())
+                + (room.racks() > 1 ? " in " + Text.count(room.racks(), "rack") : "")
+                + (room.zones() > 1 ? " and " + Text.count(room.zones(), "zone") : "");
+    }
+
+    private static String rebuild(final PoolFigures pool, final Vocabulary words) {
+        final HeadroomRow room = pool.room();
+        final LossRow worst = pool.worst();
+        if (room.allocatedBytes() == 0) {
+            return "nothing is stored yet";
+        }
+        if (worst.widest() == 1) {
+            return "data has no second copy: what a lost " + words.disk() + " held cannot be rebuilt";
+        }
+        if (pool.isUnprotected()) {
+            return "free space cannot restore extents that survive no failure";
+        }
+        final List<String> ways = losable(room, words);
+        if (!ways.isEmpty()) {
+            return "free space suffices for " + String.join(", or ", ways)
+                    + (room.losableChunks() > 1 ? ", each rebuilt before the next fails" : "")
+                    + (worst.widest() == 0
+                            ? "; on how many " + words.node() + "s the data must stay spread is not known"
+                            : "");
+        }
+        if (pool.places() < worst.widest() || (pool.places() == worst.widest() && worst.rebuiltBytes() == 0)) {
+            return "what is lost can be rebuilt only on a further " + pool.place(words) + ": it takes "
+                    + Text.count(worst.widest(), pool.place(words)) + " to keep the copies apart" + inService(pool);
+        }
+        if (worst.missingBytes() == 0) {
+            return "the " + words.disk()
+                    + "s in service have too little room to rebuild all after the loss of the largest";
+        }
+        return "if "
+                + (worst.domain() == FailureDomain.CHUNK
+                        ? ""
+                        : "the " + worst.domain().name().toLowerCase(Locale.ROOT) + " with ")
+                + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
+                + Text.bytes(worst.heldBytes())
+                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
+    }
+
+    private static String inService(final PoolFigures pool) {
+        return ", and " + Text.count(pool.places()) + (pool.places() == 1 ? " is" : " are") + " in service";
+    }
+
+    /** The free space suffices to rebuild any one of these. */
+    static List<String> losable(final HeadroomRow room, final Vocabulary words) {
+        final List<String> ways = new ArrayList<>();
+        add(ways, room.losableZones(), "zone");
+        add(ways, room.losableRacks(), "rack");
+        add(ways, room.losableNodes(), words.node());
+        add(ways, room.losableChunks(), words.disk());
+        return ways;
+    }
+
+    private static void add(final List<String> ways, final int count, final String one) {
+        if (count > 0) {
+            ways.add(Text.count(count, one));
+        }
+    }
+}

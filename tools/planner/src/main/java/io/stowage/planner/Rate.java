@@ -1,0 +1,64 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.Typed;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Bytes in a time, as people write them: {@code 2TiB/day}, {@code 10 TB a month}, {@code 50 MB/s}, {@code 1 Gbit/s}. */
+record Rate(long bytes, long seconds) {
+    static final long DAY_SECONDS = 86_400;
+
+    /** A year of 365.25 days, so that a month is a twelfth of it. */
+    private static final long YEAR_SECONDS = DAY_SECONDS * 1_461 / 4;
+
+    private static final Pattern WRITTEN =
+            Pattern.compile("(?i)(.+?)(?:\\s*/\\s*|\\s+(?:per|an?|each|every)\\s+|\\s+(?=[a-z]+ly$))([a-z]+)");
+    private static final Pattern BITS = Pattern.compile("(?i)(.*[kmgt])bits?");
+
+    /** @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it'. */
+    static Rate read(final String text) {
+        final Matcher written =
+                WRITTEN.matcher(Typed.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
+        if (!written.matches()) {
+            throw new IllegalArgumentException("it does not tell a size and a time");
+        }
+        final Matcher bits = BITS.matcher(written.group(1));
+        final long bytes = bits.matches() ? size(bits.group(1) + 'B') / Byte.SIZE : size(written.group(1));
+        return new Rate(bytes, seconds(written.group(2)));
+    }
+
+    /** Nobody plans in bytes, so a figure alone has lost its unit. */
+    static long size(final String text) {
+        final long bytes = Quantity.SIZE.read(text);
+        if (text.chars().noneMatch(Character::isLetter)) {
+            throw new IllegalArgumentException("it has a size without a unit");
+        }
+        if (bytes == 0) {
+            throw new IllegalArgumentException("it has a size of 0");
+        }
+        return bytes;
+    }
+
+    private static long seconds(final String period) {
+        return switch (period.toLowerCase(Locale.ROOT)) {
+            case "s", "sec", "second" -> 1;
+            case "min", "minute" -> 60;
+            case "h", "hr", "hour", "hourly" -> 3_600;
+            case "d", "day", "daily" -> DAY_SECONDS;
+            case "w", "wk", "week", "weekly" -> 7 * DAY_SECONDS;
+            case "mo", "month", "monthly" -> YEAR_SECONDS / 12;
+            case "quarter", "quarterly" -> YEAR_SECONDS / 4;
+            case "y", "yr", "year", "yearly" -> YEAR_SECONDS;
+            default ->
+                throw new IllegalArgumentException(
+                        "it has '" + period + "' for a second, hour, day, week, month or year");
+        };
+    }
+
+    /** At least one byte. */
+    long bytesIn(final long otherSeconds) {
+        return Math.max(1, Math.round((double) bytes * otherSeconds / seconds));
+    }
+}

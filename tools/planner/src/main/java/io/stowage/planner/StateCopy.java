@@ -1,0 +1,253 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.RulesStatus;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceRole;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.common.text.Text;
+import io.stowage.engine.Engine;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Setting;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Fleet;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Copies Stowage's own state into a sandbox. It only reads, so the server may run. */
+public final class StateCopy {
+    private static final int LAST_PORT = 65_535;
+
+    private final Fleet original;
+    private final List<ConfigRow> settings;
+    private final Map<Integer, List<SpaceRow>> spaceByChunk;
+    private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
+    private final Set<Integer> leftOut = new HashSet<>();
+    private final RulesStatus rules;
+    private final Set<Integer> gone;
+    private final Map<List<Object>, Long> otherBytes;
+
+    private StateCopy(final BlockingQueries server, final Set<Integer> gone, final Map<List<Object>, Long> otherBytes) {
+        this.gone = gone;
+        this.otherBytes = otherBytes;
+        original = Fleet.of(server);
+        settings = server.config();
+        spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
+        rules = server.rules();
+        if (rules.level() >= RulesLevel.V0_3) {
+            server.extentWidths()
+                    .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widths()));
+            server.moves().balance().pools().stream()
+                    .filter(pool -> pool.leftOutChunks() > 0)
+                    .flatMap(pool -> server.moves().targets(pool.pool(), pool.tier()).stream())
+                    .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
+                    .forEach(row -> leftOut.add(row.chunk()));
+        } else if (tellsWidths()) {
+            server.worstLosses().stream()
+                    .filter(row -> row.widest() > 0)
+                    .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
+        }
+    }
+
+    private boolean tellsWidths() {
+        return rules.newestLevel() >= RulesLevel.V0_3;
+    }
+
+    /** The very state of a started engine, raised to the newest feature level. Closing the sandbox closes the engine. */
+    public static Sandbox ofEngine(final Engine engine) {
+        final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
+        noteLevel(engine.level(), sandbox.notes());
+        sandbox.reported(DataSafety.of(sandbox.queries()));
+        for (int level = engine.level() + 1; level <= RulesLevel.NEWEST; level++) {
+            sandbox.local().raiseLevel(level);
+        }
+        return sandbox;
+    }
+
+    /**
+     * What a server's queries tell, by the newest rules: settings, pools, nodes, and chunks with their ids, states and allocated bytes. They do not tell
+     * whose the bytes are, so all are thick and belong to made-up extent managers. To be closed.
+     */
+    public static Sandbox ofServer(final BlockingQueries server) {
+        final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
+        final List<HeadroomRow> rooms = copy.tellsWidths() ? server.headroom() : List.of();
+        final Sandbox sandbox = copy.build(0);
+        sandbox.reported(DataSafety.of(server));
+        copy.note(sandbox.notes());
+        copy.noteOtherRoom(rooms, sandbox);
+        return sandbox;
+    }
+
+    /**
+     * The same of a sandbox, with no licence in the way. To be closed.
+     *
+     * @param spare nodes and chunks that can be added to the copy.
+     * @param gone  ids of chunks that the copy does not have.
+     * @param bytes that chunks hold in the copy, by id and tier, where that is not what they hold now.
+     */
+    static Sandbox of(
+            final Sandbox original, final int spare, final Set<Integer> gone, final Map<List<Object>, Long> bytes) {
+        final Sandbox sandbox = new StateCopy(original.queries(), gone, bytes).build(spare);
+        sandbox.diskNames().putAll(original.diskNames());
+        return sandbox;
+    }
+
+    private Sandbox build(final int spare) {
+        final Sandbox sandbox = Sandbox.empty(
+                original.nodes().size() + spare,
+                original.chunks().size() + spare,
+                original.pools().size());
+        try {
+            fill(new FleetBuilder(sandbox));
+            return sandbox;
+        } catch (final RuntimeException e) {
+            sandbox.close();
+            throw e;
+        }
+    }
+
+    private void fill(final FleetBuilder fleet) {
+        copySettings(fleet);
+        original.pools().stream()
+                .sorted(Comparator.comparingInt(PoolRow::pool))
+                .forEach(pool -> fleet.pool(pool.name()));
+        for (final NodeRow node : original.nodes()) {
+            fleet.node(IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
+        }
+        final Set<String> addresses = new HashSet<>();
+        original.chunks().forEach(row -> addresses.add(row.ip() + ' ' + row.port()));
+        final Set<Integer> inMaintenance = new TreeSet<>();
+        for (final ChunkRow row : original.chunks()) {
+            if (gone.contains(row.chunk())) {
+                continue;
+            }
+            final FleetBuilder.Chunk chunk = fleet.chunk(
+                    row.chunk(), IpAddresses.parse(row.ip()), port(row, addresses), original.poolName(row.pool()));
+            copySpace(fleet, row, chunk);
+            copyState(fleet, row, chunk);
+            final NodeRow node = original.node(row.node());
+            if (node != null && node.maintenance()) {
+                inMaintenance.add(chunk.node());
+            }
+        }
+        inMaintenance.forEach(node -> fleet.maintenance(node, true));
+        fleet.report();
+    }
+
+    private void copySettings(final FleetBuilder fleet) {
+        for (final ConfigRow row : settings) {
+            final Setting known = Setting.ofCode(row.key().value());
+            if (known != null && row.value() != known.defaultValue()) {
+                fleet.setting(row.key(), row.value());
+            }
+        }
+    }
+
+    /** A chunk whose place another one has taken has no port, and cannot be registered without. */
+    private static int port(final ChunkRow row, final Set<String> addresses) {
+        int port = row.port() == 0 ? LAST_PORT : row.port();
+        while (row.port() == 0 && !addresses.add(row.ip() + ' ' + port)) {
+            port--;
+        }
+        return port;
+    }
+
+    private void copySpace(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+        final Map<Tier, Long> capacities = new EnumMap<>(Tier.class);
+        for (final SpaceRow space : spaceByChunk.getOrDefault(row.chunk(), List.of())) {
+            capacities.put(space.tier(), space.capacity());
+            final long bytes = otherBytes.getOrDefault(List.<Object>of(row.chunk(), space.tier()), space.allocated());
+            final long prioritized = Math.min(
+                    bytes,
+                    space.thickPrioritized()
+                            + space.thickPendingPrioritized()
+                            + space.thickRxPrioritized()
+                            + space.thinUsedPrioritized()
+                            + space.thinNewFreshPrioritized()
+                            + space.thinNewAgingPrioritized()
+                            + space.thinPendingPrioritized()
+                            + space.thinRxPrioritized());
+            final long widths = widthsByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0L);
+            final long normal = bytes - prioritized;
+            fleet.hold(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, widths);
+            fleet.hold(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
+        }
+        if (row.health() != Health.INITIALIZING) {
+            fleet.keepAlive(chunk, capacities, row.health() == Health.WARNING);
+        }
+    }
+
+    /** The share of the reported segments; bytes that are only reserved have none yet, and count as one. */
+    private static long segments(final SpaceRow space, final long bytes) {
+        return Math.max(1, Math.round((double) space.segments() * bytes / Math.max(1, space.allocated())));
+    }
+
+    private void copyState(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
+        if (leftOut.contains(row.chunk())) {
+            fleet.leaveOut(chunk);
+        }
+        if (row.adminState() == AdminState.REMOVING) {
+            fleet.drain(chunk);
+        }
+        if (row.isolation() == Isolation.SUBHEALTH) {
+            fleet.isolate(chunk);
+        }
+        if (row.health() == Health.LOST) {
+            fleet.lose(chunk);
+        } else if (row.health() == Health.DISCONNECTED) {
+            fleet.silence(chunk);
+        }
+    }
+
+    private void note(final List<String> notes) {
+        if (spaceByChunk.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(space -> space.allocated() != space.thick())) {
+            notes.add(
+                    "Thin and reserved space counts as thick, with the bytes that it takes now; the data directory tells today's state exactly.");
+        }
+        if (!tellsWidths()) {
+            notes.add(
+                    "The server is too old to tell how many segments its extents have, so the answers may be too hopeful; the data directory tells it.");
+        }
+        noteLevel(rules.level(), notes);
+    }
+
+    /** Below level 3 of the rules a server tells only its widest extents, and it may count thin data otherwise than the copy. */
+    private void noteOtherRoom(final List<HeadroomRow> rooms, final Sandbox sandbox) {
+        for (final HeadroomRow copied : sandbox.queries().headroom()) {
+            rooms.stream()
+                    .filter(room -> room.name().equals(copied.name()) && room.tier() == copied.tier())
+                    .filter(room -> Math.abs(room.newBytes() - copied.newBytes()) > room.capacityBytes() / 100)
+                    .forEach(room -> sandbox.notes()
+                            .add("In pool " + room.name() + ", " + room.tier() + ", the server lets new data take "
+                                    + Text.bytes(room.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
+                                    + '.'));
+        }
+    }
+
+    private static void noteLevel(final int level, final List<String> notes) {
+        if (level < RulesLevel.NEWEST) {
+            notes.add("The cluster decides by level " + level + " of the rules, and the plan by level "
+                    + RulesLevel.NEWEST + '.');
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Text;
+import io.stowage.engine.Limits;
+import io.stowage.planner.inventory.Disk;
+import io.stowage.planner.inventory.Place;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.planner.inventory.Vocabulary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool of an inventory whose data stands on fewer nodes than its redundancy takes: each of them holds one copy of everything, and the other
+ * copies do not exist.
+ *
+ * @param copyBytes that one copy takes on the disks.
+ * @param place     of one of the nodes.
+ */
+record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyBytes, Place place) {
+    /** Nodes whose data differs by more than this factor do not hold the same. */
+    private static final double TOLERANCE = 1.1;
+
+    static List<Undersized> of(final List<Disk> disks, final Redundancy redundancy) {
+        final List<Undersized> found = new ArrayList<>();
+        disks.stream()
+                .filter(disk -> disk.state() != Disk.State.OUT)
+                .collect(Collectors.groupingBy(InventoryLoader::pool, TreeMap::new, Collectors.toList()))
+                .forEach((pool, own) -> {
+                    final Undersized one = of(pool, own, redundancy);
+                    if (one != null) {
+                        found.add(one);
+                    }
+                });
+        return found;
+    }
+
+    private static @Nullable Undersized of(final String pool, final List<Disk> disks, final Redundancy redundancy) {
+        final List<Disk> holding =
+                disks.stream().filter(disk -> disk.dataBytes() > 0).toList();
+        final Map<Place, Long> dataByNode = holding.stream()
+                .collect(Collectors.groupingBy(
+                        Disk::place, LinkedHashMap::new, Collectors.summingLong(Disk::dataBytes)));
+        final int held = dataByNode.size();
+        if (held >= redundancy.segments() || held < redundancy.dataSegments()) {
+            return null;
+        }
+        // A single node with enough disks keeps its copies apart by disk.
+        if (held == 1 && holding.size() >= redundancy.segments()) {
+            return null;
+        }
+        // A disk that does not tell its use may hold the other copies. One that is down has lost them, but with more
+        // nodes than copies no node had one of everything.
+        final List<Disk> untold =
+                disks.stream().filter(disk -> disk.usedBytes() == Disk.UNKNOWN).toList();
+        final long others = untold.stream()
+                .map(Disk::place)
+                .filter(node -> !dataByNode.containsKey(node))
+                .distinct()
+                .count();
+        final LongSummaryStatistics data =
+                dataByNode.values().stream().mapToLong(Long::longValue).summaryStatistics();
+        if (untold.stream().anyMatch(disk -> disk.state() != Disk.State.DOWN || dataByNode.containsKey(disk.place()))
+                || held + others > redundancy.segments()
+                || data.getMax() > data.getMin() * TOLERANCE) {
+            return null;
+        }
+        return new Undersized(
+                pool,
+                redundancy,
+                held,
+                holding.stream().mapToLong(Disk::usedBytes).sum() / held,
+                holding.getFirst().place());
+    }
+
+    int missingCopies() {
+        return redundancy.segments() - heldCopies;
+    }
+
+    long missingBytes() {
+        return missingCopies() * copyBytes;
+    }
+
+    /** The chunks that stand in for one missing copy. */
+    int partCount() {
+        return (int) Math.ceilDiv(copyBytes, Limits.MAX_BYTES);
+    }
+
+    /** As in {@code 2 of the 3 replicas}. */
+    String some(final int count) {
+        return Text.count(count) + " of the "
+                + (redundancy.dataSegments() == 1
+                        ? redundancy.toString()
+                        : redundancy.segments() + " shards of " + redundancy);
+    }
+
+    String sentence(final Vocabulary words) {
+        return "undersized: only " + some(heldCopies) + (heldCopies == 1 ? " exists" : " exist")
+                + ", as the data is on " + words.nodes(heldCopies) + " and a " + words.node()
+                + " is taken to hold one at most";
+    }
+}

@@ -1,0 +1,199 @@
+package io.stowage.planner;
+
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.engine.state.Setting;
+import io.stowage.planner.inventory.Disk;
+import io.stowage.planner.inventory.Inventory;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.planner.inventory.Vocabulary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a plan starts from, as it is told before any answer.
+ *
+ * @param source     the system of an inventory, or which of Stowage's states it is.
+ * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many, unless one is told.
+ * @param disks      of an inventory; none for Stowage's own state.
+ * @param undersized those of its pools that lack copies.
+ */
+public record Understood(
+        String source,
+        long nodeCount,
+        long rackCount,
+        long zoneCount,
+        long diskCount,
+        long capacityBytes,
+        long usedBytes,
+        @Nullable Redundancy redundancy,
+        List<Disk> disks,
+        List<Undersized> undersized,
+        List<String> notes) {
+
+    public static Understood of(final Inventory inventory, final Sandbox sandbox) {
+        final Redundancy redundancy = Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL);
+        final Vocabulary words = Vocabulary.of(inventory.system());
+        final List<String> notes = new ArrayList<>(inventory.notes());
+        notes.addAll(sandbox.notes());
+        final long metadata =
+                inventory.disks().stream().mapToLong(Disk::metadataBytes).sum();
+        if (metadata > 0) {
+            notes.add("Of what is used, " + Text.bytes(inventory.usedBytes() - metadata) + " is data and "
+                    + Text.bytes(metadata)
+                    + " metadata. Only data counts as moved or lost. Fill and room count both, as if metadata followed the data"
+                    + (metadata > inventory.usedBytes() / 2
+                            ? "; with so much of it, the fill after a change is only rough."
+                            : "."));
+        }
+        notes.add("Room is counted by Stowage's limits, not by "
+                + (inventory.system().equals("Ceph") ? "your full ratios" : "your system's")
+                + ": new data fills each " + words.disk() + " to " + limit(sandbox, ConfigKey.HEADROOM_NEW_PPM)
+                + " at most and a rebuild to " + limit(sandbox, ConfigKey.HEADROOM_PROTECT_PPM)
+                + ", and new data leaves room to rebuild the largest " + words.disk()
+                + " where it can be rebuilt. Room counts in pieces of "
+                + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so a smaller gap is none.");
+        return new Understood(
+                inventory.system(),
+                inventory.nodes().size(),
+                inventory.rackCount(),
+                inventory.zoneCount(),
+                inventory.disks().size(),
+                inventory.capacityBytes(),
+                inventory.usedBytes(),
+                redundancy,
+                inventory.disks(),
+                Undersized.of(inventory.disks(), redundancy),
+                notes);
+    }
+
+    private static String limit(final Sandbox sandbox, final ConfigKey headroom) {
+        final long ppm = sandbox.queries().config().stream()
+                .filter(row -> row.key() == headroom)
+                .findFirst()
+                .orElseThrow()
+                .value();
+        return Text.percent(1_000_000 - ppm, 1_000_000);
+    }
+
+    public static Understood of(final String source, final Sandbox sandbox, final @Nullable Redundancy redundancy) {
+        final ClusterStatus status = sandbox.queries().status();
+        final List<String> notes = new ArrayList<>(sandbox.notes());
+        if (status.eligible() < status.chunks()) {
+            notes.add("Disks that take no new data: " + Text.count(status.chunks() - status.eligible())
+                    + "; 'stowage chunk list' says why.");
+        }
+        return new Understood(
+                source,
+                status.nodes(),
+                status.racks(),
+                status.zones(),
+                status.chunks(),
+                status.capacityBytes() + status.performanceBytes(),
+                status.capacityAllocated() + status.performanceAllocated(),
+                redundancy,
+                List.of(),
+                List.of(),
+                notes);
+    }
+
+    Vocabulary words() {
+        return Vocabulary.of(source);
+    }
+
+    /** What stands behind a heading over the engine's answers. */
+    String caveat() {
+        return disks.stream().anyMatch(disk -> disk.isEstimated() && disk.state() != Disk.State.OUT)
+                ? ", from estimates"
+                : "";
+    }
+
+    @Nullable
+    Undersized undersized(final String pool) {
+        return undersized.stream()
+                .filter(one -> one.pool().equals(pool))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The part of a pool's use that is data, not metadata. */
+    double dataShare(final String pool) {
+        long data = 0;
+        long metadata = 0;
+        for (final Disk disk : disks) {
+            if (disk.state() != Disk.State.OUT && InventoryLoader.pool(disk).equals(pool)) {
+                data += disk.dataBytes();
+                metadata += disk.metadataBytes();
+            }
+        }
+        return metadata == 0 ? 1 : (double) data / (data + metadata);
+    }
+
+    boolean isEstimated() {
+        return disks.stream().anyMatch(Disk::isEstimated);
+    }
+
+    List<String> lines(final int width) {
+        final String summary = source + ": " + words().nodes(nodeCount)
+                + (rackCount == 0 ? "" : " in " + Text.count(rackCount, "rack"))
+                + (zoneCount == 0 ? "" : " in " + Text.count(zoneCount, "zone"))
+                + ", " + words().disks(diskCount) + ", " + (isEstimated() ? "about " : "")
+                + Text.bytes(capacityBytes)
+                + (capacityBytes < 1e12 ? "" : String.format(Locale.ROOT, " (%,.1f TB)", capacityBytes / 1e12))
+                + (!disks.isEmpty() && disks.stream().allMatch(disk -> disk.usedBytes() == Disk.UNKNOWN)
+                        ? ", use not known"
+                        : ", " + Text.bytes(usedBytes) + " used");
+        final List<String> lines = new ArrayList<>(List.of(Text.wrap("  ", summary, width)));
+        notes.forEach(note -> lines.add(Text.wrap("  - ", note, width)));
+        return lines;
+    }
+
+    Map<String, @Nullable Object> json() {
+        return Json.object(
+                "source", source,
+                "nodeCount", nodeCount,
+                "rackCount", rackCount,
+                "zoneCount", zoneCount,
+                "diskCount", diskCount,
+                "capacityBytes", capacityBytes,
+                "usedBytes", usedBytes,
+                "estimated", isEstimated(),
+                "redundancy", redundancy,
+                "notes", notes,
+                "disks", disks.stream().map(Understood::json).toList());
+    }
+
+    private static Map<String, @Nullable Object> json(final Disk disk) {
+        return Json.object(
+                "name",
+                disk.name(),
+                "node",
+                disk.place().node(),
+                "rack",
+                told(disk.place().rack()),
+                "zone",
+                told(disk.place().zone()),
+                "class",
+                told(disk.deviceClass()),
+                "capacityBytes",
+                disk.capacityBytes(),
+                "usedBytes",
+                disk.usedBytes() == Disk.UNKNOWN ? null : disk.usedBytes(),
+                "metadataBytes",
+                disk.metadataBytes(),
+                "state",
+                disk.state(),
+                "estimated",
+                disk.isEstimated());
+    }
+
+    private static @Nullable String told(final String name) {
+        return name.isEmpty() ? null : name;
+    }
+}

@@ -1,0 +1,151 @@
+package io.stowage.planner;
+
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.planner.inventory.Redundancy;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The answer to what-ifs: the verdict, what was asked, each pool before and after, and last what was read. */
+public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
+    @Override
+    public Object json() {
+        final Redundancy redundancy = today.understood().redundancy();
+        final Growth growth = forecast.growth();
+        final Map<String, @Nullable Object> json = Json.object(
+                "whatIf",
+                Json.object(
+                        "verdict", verdict(),
+                        "feasible", forecast.isFeasible(),
+                        "changes", forecast.changes(),
+                        "bytesPerSecond", forecast.bytesPerSecond(),
+                        "growth",
+                                growth == null
+                                        ? null
+                                        : Json.object(
+                                                "netBytesPerDay",
+                                                growth.netBytesPerDay(),
+                                                "rawBytesPerDay",
+                                                growth.rawBytesPerDay(),
+                                                "from",
+                                                forecast.today()),
+                        "pools",
+                                forecast.pools().stream()
+                                        .map(pool -> pool.json(redundancy, forecast.today()))
+                                        .toList()));
+        json.putAll(today.json());
+        return json;
+    }
+
+    @Override
+    public String text(final Look look) {
+        final int width = PlanPage.width(look);
+        final Understood understood = today.understood();
+        final List<String> lines = new ArrayList<>(List.of(Text.wrap("", verdict(), width), "", "What if you"));
+        forecast.changes().forEach(change -> lines.add(Text.wrap("  - ", change, width)));
+        for (final PoolOutcome pool : forecast.pools()) {
+            lines.add("");
+            lines.add("For " + understood.words().title(pool.before().room()) + understood.caveat());
+            lines.addAll(new OutcomeWords(understood, forecast).lines(pool, width));
+        }
+        lines.add("");
+        lines.add("Understood");
+        lines.addAll(understood.lines(width));
+        return String.join("\n", lines);
+    }
+
+    /** The worst comes first. */
+    private String verdict() {
+        final OutcomeWords words = new OutcomeWords(today.understood(), forecast);
+        final List<String> sentences = new ArrayList<>();
+        final PoolOutcome worst = Collections.max(
+                forecast.pools(),
+                Comparator.comparing(WhatIfPage::loss)
+                        .thenComparing(pool -> pool.moves().risk() != null));
+        final LossRisk risk = worst.moves().risk();
+        final boolean losesData = loss(worst).compareTo(LossRisk.Verdict.POSSIBLE) >= 0;
+        if (risk != null && losesData) {
+            sentences.add((risk.verdict() == LossRisk.Verdict.CERTAIN ? "Data is lost" : "Data may be lost") + in(worst)
+                    + ": " + words.lost(risk) + '.');
+        }
+        forecast.pools().stream()
+                .filter(pool -> !pool.moves().fits())
+                .forEach(pool ->
+                        sentences.add("It does not fit" + in(pool) + ". It takes " + words.missing(pool) + '.'));
+        if (forecast.isFeasible()) {
+            sentences.add(
+                    forecast.movedBytes() == 0
+                            ? "Nothing has to move."
+                            : (losesData ? "The rest fits: " : "It fits: ") + Text.bytes(forecast.movedBytes())
+                                    + " to move, in " + OutcomeWords.about(forecast.seconds()) + " (an estimate).");
+            final long balanced = forecast.pools().stream()
+                    .mapToLong(pool -> pool.moves().balancedBytes())
+                    .sum();
+            if (balanced > 0
+                    && forecast.pools().stream()
+                            .anyMatch(pool ->
+                                    pool.moves().totalBytes() > pool.moves().balancedBytes())) {
+                sentences.add("Of that, " + Text.bytes(balanced) + " only even out the fill.");
+            }
+        }
+        if (risk != null && !losesData) {
+            sentences.add("You lose " + words.lost(risk) + '.');
+        }
+        forecast.pools().stream()
+                .filter(pool -> pool.moves().risk() != null && pool.before().contradictsAssumption())
+                .forEach(pool -> sentences.add("But extents" + in(pool)
+                        + " are degraded or poorly spread today, so you may lose more. What they survive: "
+                        + PoolWords.survives(pool.before()) + '.'));
+        if (forecast.isFeasible()) {
+            warn(words, sentences);
+        } else if (forecast.growth() != null) {
+            forecast.pools().stream()
+                    .filter(pool -> !pool.moves().fits()
+                            && forecast.growth().goesTo(pool.before().room().name()))
+                    .forEach(pool -> sentences.add("Until then there is no room to grow" + in(pool) + '.'));
+        }
+        for (final PoolOutcome pool : forecast.pools()) {
+            final Undersized lack = pool.moves().undersized();
+            if (lack != null) {
+                sentences.add("Today the data" + in(pool) + " has only " + lack.some(lack.heldCopies())
+                        + "; the plan counts all " + lack.redundancy().segments() + '.');
+            }
+        }
+        return String.join(" ", sentences);
+    }
+
+    private void warn(final OutcomeWords words, final List<String> sentences) {
+        forecast.pools().stream()
+                .filter(pool -> pool.moves().isTight())
+                .forEach(pool -> sentences.add(
+                        "Free space" + in(pool) + " is so tight that the last segments may find no place."));
+        if (forecast.pools().stream().anyMatch(pool -> pool.moves().isLessSpread())) {
+            sentences.add("Copies end up in fewer racks or zones than now.");
+        }
+        for (final PoolOutcome pool : forecast.pools()) {
+            final PoolFigures after = pool.after();
+            if (after != null && Forecast.newBytes(after, today.understood().redundancy()) == 0) {
+                sentences.add("No room is left for new data" + in(pool) + '.');
+            } else if (pool.days() != null) {
+                sentences.add("The room " + words.lasts(pool) + '.');
+            }
+        }
+    }
+
+    private static LossRisk.Verdict loss(final PoolOutcome pool) {
+        final LossRisk risk = pool.moves().risk();
+        return risk == null ? LossRisk.Verdict.NONE : risk.verdict();
+    }
+
+    private String in(final PoolOutcome pool) {
+        return forecast.pools().size() == 1
+                ? ""
+                : " in " + today.understood().words().title(pool.before().room());
+    }
+}

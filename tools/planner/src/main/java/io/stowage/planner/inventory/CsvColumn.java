@@ -1,0 +1,70 @@
+package io.stowage.planner.inventory;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a column of a table may hold, and its headings in English, German, French and Spanish. */
+enum CsvColumn {
+    NODE("node|nodename|host|hostname|server|servername|machine|knoten|rechner|serveur|noeud|hote|servidor|nodo"),
+    RACK("rack|rackname|cabinet|schrank|baie|armoire|bastidor|armario"),
+    ZONE(
+            "zone|az|availabilityzone|site|datacenter|datacentre|dc|location|room|standort|rechenzentrum|rz|raum|salle|zona|sitio"),
+    DISK("disk|diskname|diskid|drive|device|osd|serial|serialnumber|platte|laufwerk|gerat|disque|disco"),
+    DISKS("disks|drives|diskcount|drivecount|numberofdisks|numberofdrives|count|qty|quantity|platten|festplatten|anzahl"
+            + "|anzahlplatten|disques|discos"),
+    DISK_SIZE("(disk|drive)(size|capacity)|(size|capacity)(per|ofeach)?(disk|drive)|(grosse|kapazitat)(je|pro)platte"
+            + "|plattengrosse|(taille|capacite)(par|du)disque|(tamano|capacidad)(por|del)disco"),
+    TOTAL_SIZE("total|total(size|capacity)|rawcapacity|gesamt|gesamt(grosse|kapazitat)|capacitetotale|capacidadtotal"),
+    /** Of one disk or of all in the row: the heading does not say. */
+    SIZE("size|capacity|grosse|kapazitat|taille|capacite|tamano|capacidad"),
+    USED(
+            "used|use|usage|usedspace|usedcapacity|utili[sz]ation|fill|full|belegt|belegung|genutzt|auslastung|utilise|utilisation|usado|uso"),
+    FREE("free|freespace|available|avail|frei|verfugbar|libre|disponible"),
+    CLASS("class|deviceclass|disktype|drivetype|type|tier|media|klasse|typ|classe|clase|tipo"),
+    STATE("state|status|zustand|etat|estado");
+
+    /** At the end of a heading, as in {@code Size (TB)} or {@code used_gib}; a percent sign anywhere. */
+    private static final Pattern UNIT =
+            Pattern.compile("(?i)%|(?:(?<=[^\\p{L}])in )?(?<=[^\\p{L}])([kmgtp]i?[bo]|bytes|percent)(?=[)\\] ]*$)");
+
+    private final Pattern headings;
+
+    CsvColumn(final String headings) {
+        this.headings = Pattern.compile(headings);
+    }
+
+    /** Null for a heading that is not known. */
+    static @Nullable CsvColumn of(final String heading) {
+        final String plain = Normalizer.normalize(unitIn(heading).replaceAll(""), Normalizer.Form.NFKD)
+                .toLowerCase(Locale.ROOT)
+                .replace("\u00DF", "ss")
+                .replace("\u0153", "oe")
+                .replaceAll("[^\\p{L}\\d]", "")
+                .replace("groesse", "grosse");
+        return Stream.of(values())
+                .filter(column -> column.headings.matcher(plain).matches())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The unit that a heading names; empty: none. */
+    static String unit(final String heading) {
+        final Matcher unit = unitIn(heading);
+        return !unit.find()
+                ? ""
+                : unit.group(1) == null || unit.group(1).equalsIgnoreCase("percent") ? "%" : unit.group(1);
+    }
+
+    private static Matcher unitIn(final String heading) {
+        return UNIT.matcher(Normalizer.normalize(heading, Normalizer.Form.NFKC));
+    }
+
+    /** As {@code --column} names it. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

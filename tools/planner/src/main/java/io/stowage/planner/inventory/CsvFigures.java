@@ -1,0 +1,181 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import java.math.BigInteger;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the figures in the cells of one table. What may mean two things is settled by its other cells or an option, or refused. */
+final class CsvFigures {
+    private static final String FRACTION = "fraction";
+    private static final long MILLION = 1_000_000;
+    private static final Pattern FIGURE =
+            Pattern.compile("([-+]?[\\d.,']{0,40}\\d(?:[eE]\\+?\\d{1,2})?)([\\p{L}%]{0,12})");
+    private static final Pattern DECIMALS_OR_THOUSANDS = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");
+    private static final Pattern DECIMALS = Pattern.compile("\\d+([.,])(?:\\d{1,2}|\\d{4,})");
+
+    private final InventoryFile file;
+    private final CsvHeader header;
+    private final List<CsvRow> rows;
+    private final Hints hints;
+    private final Findings findings;
+    private final Set<String> decimalMarks;
+    private final Set<CsvColumn> percentages = EnumSet.noneOf(CsvColumn.class);
+
+    CsvFigures(
+            final InventoryFile file,
+            final CsvHeader header,
+            final List<CsvRow> rows,
+            final Hints hints,
+            final Findings findings) {
+        this.file = file;
+        this.header = header;
+        this.rows = rows;
+        this.hints = hints;
+        this.findings = findings;
+        decimalMarks = hints.decimal() != null
+                ? Set.of(hints.decimal() == Hints.DecimalMark.COMMA ? "," : ".")
+                : Stream.of(header.size(), CsvColumn.USED, CsvColumn.FREE)
+                        .flatMap(this::numbers)
+                        .map(DECIMALS::matcher)
+                        .filter(Matcher::matches)
+                        .map(decimals -> decimals.group(1))
+                        .collect(Collectors.toSet());
+    }
+
+    private Stream<String> numbers(final CsvColumn column) {
+        return rows.stream()
+                .map(row -> figure(row, column))
+                .filter(Matcher::matches)
+                .map(figure -> figure.group(1));
+    }
+
+    private Matcher figure(final CsvRow row, final CsvColumn column) {
+        return FIGURE.matcher(Findings.key(header.cell(row, column)).replace('\u2019', '\''));
+    }
+
+    /** Disks of a row: one where the table does not count them. */
+    int diskCount(final CsvRow row) {
+        if (!header.has(CsvColumn.DISKS)) {
+            return 1;
+        }
+        final String count = Findings.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
+        if (!count.matches("\\d{1,6}")) {
+            throw fault(row, CsvColumn.DISKS, "is no number of disks");
+        }
+        return Integer.parseInt(count);
+    }
+
+    long size(final CsvRow row) {
+        return read(row, header.size(), hints.unit(), "--unit TB or --unit TiB", 0);
+    }
+
+    /** Used or free bytes of all disks of a row, which have that capacity. */
+    long part(final CsvRow row, final CsvColumn column, final long capacityBytes) {
+        final long bytes = read(row, column, hints.usedUnit(), "--used-unit %, fraction, TB or TiB", capacityBytes);
+        if (bytes > capacityBytes) {
+            throw fault(
+                    row,
+                    column,
+                    "is more than the " + Text.bytes(capacityBytes) + " of the row's disks; correct it, or its unit");
+        }
+        return bytes;
+    }
+
+    private long read(
+            final CsvRow row,
+            final CsvColumn column,
+            final @Nullable String told,
+            final String option,
+            final long whole) {
+        final Matcher figure = figure(row, column);
+        if (!figure.matches()) {
+            throw fault(
+                    row,
+                    column,
+                    column == header.size()
+                            ? "is not " + Quantity.SIZE.form()
+                            : "is no size or share; write it like 1.5 TiB or 61%");
+        }
+        final String own = figure.group(2);
+        // French has octets for bytes.
+        final String unit = Findings.key(
+                        !own.isEmpty() ? own : told != null ? told : CsvColumn.unit(header.heading(column)))
+                .replaceFirst("^([kmgtp]i?)o$", "$1b");
+        final String number = number(row, column, figure.group(1));
+        if (unit.isEmpty() && number.matches("[0.,]+")) {
+            return 0;
+        }
+        if (unit.isEmpty()) {
+            throw fault(row, column, "has no unit; tell it by " + option);
+        }
+        try {
+            if (column == header.size() || !(unit.equals("%") || unit.equals(FRACTION))) {
+                noteUnit(unit);
+                return Quantity.SIZE.read(number + unit);
+            }
+            if (own.isEmpty() && told == null) {
+                requirePercentages(row, column);
+            }
+            final long ppm = Quantity.SHARE.read(number + '%') * (unit.equals(FRACTION) ? 100 : 1);
+            return BigInteger.valueOf(whole)
+                    .multiply(BigInteger.valueOf(ppm))
+                    .divide(BigInteger.valueOf(MILLION))
+                    .min(BigInteger.valueOf(Long.MAX_VALUE))
+                    .longValue();
+        } catch (final IllegalArgumentException wrong) {
+            throw fault(
+                    row,
+                    column,
+                    "cannot be used" + (own.isEmpty() ? " with the unit " + unit : "") + ": " + wrong.getMessage());
+        }
+    }
+
+    /** A spreadsheet may save 61 % as 0.61. */
+    private void requirePercentages(final CsvRow row, final CsvColumn column) {
+        if (percentages.add(column)
+                && numbers(column).allMatch(number -> number.matches("0?[.,]\\d+|[01]([.,]0+)?"))
+                && numbers(column).anyMatch(number -> !number.matches("[0.,]+"))) {
+            throw fault(
+                    row, column, "may be a percentage or a fraction; tell it by --used-unit % or --used-unit fraction");
+        }
+    }
+
+    private void noteUnit(final String unit) {
+        if (unit.matches("[kmgtp]b?")) {
+            final int power = "kmgtp".indexOf(unit.charAt(0)) + 1;
+            findings.note(unit.toUpperCase(Locale.ROOT) + " is taken as "
+                    + (unit.length() == 1 ? "2^" + 10 * power : "10^" + 3 * power) + " bytes");
+        }
+    }
+
+    /** A number that can be read in only one way: {@code 1,920} is not. */
+    private String number(final CsvRow row, final CsvColumn column, final String written) {
+        final Matcher either = DECIMALS_OR_THOUSANDS.matcher(written);
+        if (!either.matches()) {
+            return written;
+        }
+        final String mark = either.group(1);
+        if (decimalMarks.size() != 1) {
+            throw fault(
+                    row,
+                    column,
+                    "may have decimals or thousands; tell what stands before decimals by --decimal point or --decimal comma");
+        }
+        return written.replace(mark, decimalMarks.contains(mark) ? "." : "");
+    }
+
+    ToolException fault(final CsvRow row, final CsvColumn column, final String what) {
+        return file.fault(
+                row.line(), "'" + header.cell(row, column) + "' under '" + header.heading(column) + "' " + what);
+    }
+}

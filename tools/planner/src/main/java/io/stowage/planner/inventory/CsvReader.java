@@ -1,0 +1,198 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.Text;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads a table that somebody keeps by hand: a row for each disk, or for the equal disks of a node. */
+final class CsvReader implements SystemReader {
+    private static final Pattern SUM = Pattern.compile(
+            "(?iu)(grand |sub-?)?totals?|sum|summe|gesamt|gesamtsumme|zwischensumme|insgesamt|somme|suma|average|mittelwert");
+    private static final Pattern NOTHING = Pattern.compile("(?i)[-\\p{Pd}?: ]*|#?n/?a|null|nan|none|unknown");
+    private static final Map<Disk.State, Pattern> STATES = Map.of(
+            Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv"),
+            Disk.State.MAINTENANCE, Pattern.compile("maintenance|wartung"),
+            Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning"),
+            Disk.State.DOWN, Pattern.compile("down|dead|failed|lost|offline|defekt"),
+            Disk.State.OUT, Pattern.compile("out|spare|retired|removed|decommissioned"));
+
+    @Override
+    public String system() {
+        return "CSV";
+    }
+
+    @Override
+    public boolean knows(final InventoryFile file) {
+        return file.json().isEmpty();
+    }
+
+    @Override
+    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+        for (final InventoryFile file : files) {
+            final CsvHeader header = CsvHeader.find(file, hints);
+            header.note(findings);
+            final List<CsvRow> all = CsvRow.split(file, header.separator(), 2 * Inventory.MAX_DISKS);
+            if (all.size() == 2 * Inventory.MAX_DISKS) {
+                throw file.fault(
+                        "it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
+            }
+            final List<CsvRow> rows = all.stream()
+                    .filter(row -> row.line() > header.row().line() && hasDisks(file, header, row, findings))
+                    .toList();
+            final Sheet sheet = new Sheet(header, new CsvFigures(file, header, rows, hints, findings), findings);
+            rows.forEach(sheet::read);
+        }
+    }
+
+    /** Not a repeated heading, a sum, a comment or a footnote. */
+    private static boolean hasDisks(
+            final InventoryFile file, final CsvHeader header, final CsvRow row, final Findings findings) {
+        if (row.isUnclosed()) {
+            throw file.fault(row.line(), "a quote is opened and never closed");
+        }
+        final List<String> filled = row.cells().stream()
+                .filter(cell -> !NOTHING.matcher(cell).matches())
+                .toList();
+        if (filled.isEmpty() || row.cells().equals(header.row().cells())) {
+            return false;
+        }
+        if (filled.size() == 1
+                || filled.getFirst().startsWith("#")
+                || Stream.of(filled.getFirst(), header.cell(row, CsvColumn.NODE))
+                        .anyMatch(cell -> SUM.matcher(cell.replace(":", "")).matches())
+                || (header.cell(row, CsvColumn.NODE).isEmpty()
+                        && header.cell(row, header.size()).isEmpty())) {
+            findings.note("Left out, as sums or remarks", "'" + filled.getFirst() + "'");
+            return false;
+        }
+        if (row.cells().stream().skip(header.row().cells().size()).anyMatch(cell -> !cell.isEmpty())) {
+            throw file.fault(
+                    row.line(),
+                    "it has more cells than there are headings; put quotes around a cell that has a '"
+                            + header.separator() + "' in it");
+        }
+        return true;
+    }
+
+    /** Makes disks of the rows of one file. */
+    private static final class Sheet {
+        private final CsvHeader header;
+        private final CsvFigures figures;
+        private final Findings findings;
+        private final Map<String, Integer> disksOfNode = new HashMap<>();
+        private final Map<String, Integer> disksOfKind = new HashMap<>();
+        private final Set<List<String>> seen = new HashSet<>();
+        private String nodeAbove = "";
+
+        Sheet(final CsvHeader header, final CsvFigures figures, final Findings findings) {
+            this.header = header;
+            this.figures = figures;
+            this.findings = findings;
+        }
+
+        void read(final CsvRow row) {
+            final Place place = new Place(node(row), text(row, CsvColumn.RACK), text(row, CsvColumn.ZONE));
+            final int count = figures.diskCount(row);
+            if (count == 0) {
+                findings.note("Left out, for they have no disks", place.node());
+                return;
+            }
+            final String name = text(row, CsvColumn.DISK);
+            if (name.isEmpty() && !seen.add(row.cells())) {
+                if (header.has(CsvColumn.DISKS)) {
+                    findings.note("The same row twice, counted once", place.node());
+                    return;
+                }
+                findings.note(
+                        "Equal rows count as a disk each (a column 'disk' with names tells them apart)", place.node());
+            }
+            final long size = diskSize(row, count);
+            final long used = used(row, size > Inventory.MAX_BYTES / count ? Long.MAX_VALUE : size * count, count);
+            final String deviceClass = text(row, CsvColumn.CLASS);
+            final Disk.State state = state(row);
+            final String node = Findings.key(place.node());
+            // Disks without names are known by their number among the equal ones, so that a second file does not double
+            // them.
+            final String kind = node + '/' + deviceClass + '/' + size + '/';
+            for (int i = 0; i < count; i++) {
+                final boolean isNamed = !name.isEmpty() && count == 1;
+                findings.add(
+                        isNamed ? node + '/' + name : kind + disksOfKind.merge(kind, 1, Integer::sum),
+                        new Disk(
+                                isNamed ? name : "disk " + disksOfNode.merge(node, 1, Integer::sum),
+                                place,
+                                deviceClass,
+                                size,
+                                used == Disk.UNKNOWN ? used : used / count + (i < used % count ? 1 : 0),
+                                state,
+                                false));
+            }
+        }
+
+        /** Cells that were merged are saved empty but for the first. Without a disk's name the row may as well be a sum. */
+        private String node(final CsvRow row) {
+            final String node = header.cell(row, CsvColumn.NODE);
+            if (!node.isEmpty()) {
+                nodeAbove = node;
+            } else if (nodeAbove.isEmpty() || text(row, CsvColumn.DISK).isEmpty()) {
+                throw figures.fault(
+                        row,
+                        header.size(),
+                        "belongs to no node; name the node, or write 'Total' there if the row is a sum");
+            } else {
+                findings.note("A disk without a node belongs to the node above it");
+            }
+            return nodeAbove;
+        }
+
+        private long diskSize(final CsvRow row, final int count) {
+            final String heading = header.heading(header.size());
+            if (header.size() == CsvColumn.SIZE && count > 1) {
+                throw figures.fault(
+                        row,
+                        CsvColumn.SIZE,
+                        "may be of each disk or of all " + count + "; tell it by --column 'disk-size=" + heading
+                                + "' or --column 'total-size=" + heading + "'");
+            }
+            return figures.size(row) / (header.size() == CsvColumn.TOTAL_SIZE ? count : 1);
+        }
+
+        private long used(final CsvRow row, final long capacityBytes, final int count) {
+            final CsvColumn column = text(row, CsvColumn.USED).isEmpty() ? CsvColumn.FREE : CsvColumn.USED;
+            if (text(row, column).isEmpty()) {
+                return Disk.UNKNOWN;
+            }
+            if (count > 1) {
+                findings.note(
+                        "'" + header.heading(column) + "' is taken for all disks of a row together, and spread evenly");
+            }
+            final long bytes = figures.part(row, column, capacityBytes);
+            return column == CsvColumn.USED ? bytes : capacityBytes - bytes;
+        }
+
+        private Disk.State state(final CsvRow row) {
+            final String word = Findings.key(text(row, CsvColumn.STATE));
+            return Stream.of(Disk.State.values())
+                    .filter(state -> Objects.requireNonNull(STATES.get(state))
+                            .matcher(word)
+                            .matches())
+                    .findFirst()
+                    .orElseThrow(() -> figures.fault(
+                            row,
+                            CsvColumn.STATE,
+                            "is no state; write up, maintenance, draining, down or out,"
+                                    + " or take all as up by --column state=none"));
+        }
+
+        private String text(final CsvRow row, final CsvColumn column) {
+            final String cell = header.cell(row, column);
+            return NOTHING.matcher(cell).matches() ? "" : cell;
+        }
+    }
+}

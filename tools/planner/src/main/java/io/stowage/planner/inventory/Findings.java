@@ -1,0 +1,205 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.NaturalOrder;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Gathers what a reader finds, and does what is the same for all systems: one spelling of a name, one place for a node, each disk once. */
+final class Findings {
+    private static final int NAMES_SHOWN = 5;
+    private static final Pattern UNSEEN = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
+
+    private final Hints hints;
+    private final Vocabulary words;
+    private final Map<String, Disk> disks = new LinkedHashMap<>();
+    private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, String> spellings = new HashMap<>();
+    private final Map<String, Set<String>> notes = new LinkedHashMap<>();
+    private @Nullable Redundancy redundancy;
+    private long capacityBytes;
+
+    Findings(final Hints hints, final Vocabulary words) {
+        this.words = words;
+        this.hints = hints;
+    }
+
+    /** A name without what people do not see or mind: blanks and case. */
+    static String key(final String name) {
+        return UNSEEN.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** As in {@code a, b, c, d, e and 7 more}. */
+    static String some(final Collection<String> names) {
+        return names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_SHOWN ? " and " + Text.count(names.size() - NAMES_SHOWN) + " more" : "");
+    }
+
+    void note(final String sentence) {
+        notes.putIfAbsent(sentence, Set.of());
+    }
+
+    /** The sentence is said once, with the names of all that it holds for. */
+    void note(final String sentence, final String name) {
+        notes.computeIfAbsent(sentence, first -> new LinkedHashSet<>()).add(name);
+    }
+
+    void redundancy(final Redundancy found) {
+        redundancy = found;
+    }
+
+    /** Adds a disk, unless one with that identity is there. */
+    void add(final String identity, final Disk found) {
+        if (found.capacityBytes() <= 0) {
+            note("Left out, for want of a size", found.title());
+            return;
+        }
+        final Disk disk =
+                found.at(settle(found.place()), hints.isOnePool() ? "" : spelling("class", found.deviceClass()));
+        final Disk known = disks.putIfAbsent(key(identity), disk);
+        if (known == null) {
+            count(disk);
+        } else if (known.capacityBytes() == disk.capacityBytes()
+                && known.place().node().equals(disk.place().node())) {
+            note("Listed more than once, and counted as first listed", disk.title());
+        } else {
+            throw new ToolException(known.title() + " has " + Text.count(known.capacityBytes())
+                    + " bytes, and is listed again as " + disk.title() + " with " + Text.count(disk.capacityBytes())
+                    + "; leave out the one that is outdated");
+        }
+    }
+
+    private void count(final Disk disk) {
+        if (disks.size() > Inventory.MAX_DISKS) {
+            throw new ToolException("there are more than " + Text.count(Inventory.MAX_DISKS)
+                    + " disks, the most that a plan takes; plan for a part at a time");
+        }
+        final long bytes = Math.max(disk.capacityBytes(), disk.usedBytes());
+        if (bytes > Inventory.MAX_BYTES - capacityBytes) {
+            throw new ToolException("with " + disk.title() + " (" + Text.bytes(bytes)
+                    + ") the disks have more than 1 EiB, the most that a plan takes; check the unit of the sizes");
+        }
+        capacityBytes += bytes;
+        if (disk.usedBytes() > disk.capacityBytes()) {
+            note("Holding more than their size", disk.title());
+        }
+    }
+
+    /** One row may tell a node's rack, and the next leave it out; two must not disagree. */
+    private Place settle(final Place told) {
+        final Place place = new Place(
+                spelling("node", told.node()),
+                Hints.NONE.equalsIgnoreCase(hints.rackFrom()) ? "" : spelling("rack", told.rack()),
+                Hints.NONE.equalsIgnoreCase(hints.zoneFrom()) ? "" : spelling("zone", told.zone()));
+        return places.merge(
+                place.node(),
+                place,
+                (one, other) -> new Place(
+                        one.node(),
+                        agreed(one, "rack", one.rack(), other.rack()),
+                        agreed(one, "zone", one.zone(), other.zone())));
+    }
+
+    private String agreed(final Place node, final String level, final String one, final String other) {
+        if (!one.isEmpty() && !other.isEmpty() && !one.equals(other)) {
+            throw new ToolException(
+                    words.node() + ' ' + node.node() + " stands in " + level + ' ' + one + " and in " + level + ' '
+                            + other + "; correct one, or plan without " + level + "s by --" + level + "-from none");
+        }
+        return one.isEmpty() ? other : one;
+    }
+
+    private String spelling(final String kind, final String name) {
+        final String first = spellings.computeIfAbsent(kind + ' ' + key(name), none -> name);
+        if (!first.equals(name)) {
+            note("Names that differ only in case or blanks are taken as one", name + " = " + first);
+        }
+        return first;
+    }
+
+    Inventory inventory(final String system) {
+        if (disks.values().stream().allMatch(disk -> disk.state() == Disk.State.OUT)) {
+            throw new ToolException(
+                    "read as " + system + ", the files list no " + words.disk() + " that has a size and is in use");
+        }
+        final List<Disk> all = disks.values().stream()
+                .map(disk -> disk.at(places.getOrDefault(disk.place().node(), disk.place()), disk.deviceClass()))
+                .sorted(Comparator.comparing((Disk disk) -> disk.place().node(), NaturalOrder::compare)
+                        .thenComparing(Disk::name, NaturalOrder::compare))
+                .map(this::withUse)
+                .toList();
+        all.forEach(this::noteState);
+        notePlaces(all);
+        if (all.stream().map(Disk::deviceClass).distinct().count() > 1) {
+            note("Each class of " + words.disk() + "s is planned on its own; --one-pool plans all as one");
+        }
+        final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
+        if (known == null) {
+            note("The files do not tell the redundancy: " + Redundancy.USUAL
+                    + " are assumed; tell another by --redundancy 2 or 4+2");
+        }
+        final List<String> sentences = new ArrayList<>();
+        notes.forEach((sentence, names) -> sentences.add(sentence + (names.isEmpty() ? "" : ": " + some(names)) + '.'));
+        return new Inventory(system, all, known, sentences);
+    }
+
+    private Disk withUse(final Disk disk) {
+        if (disk.usedBytes() != Disk.UNKNOWN || disk.state() == Disk.State.OUT) {
+            return disk;
+        }
+        final Long ppm = hints.fillPpm();
+        if (ppm == null) {
+            note("Taken as empty, for their use is not told (--fill 60% tells it)", disk.title());
+            return disk;
+        }
+        note("Estimated as " + Text.percent(ppm, 1_000_000) + " full, by --fill", disk.title());
+        return disk.filledTo(ppm);
+    }
+
+    private void noteState(final Disk disk) {
+        switch (disk.state()) {
+            case UP -> {}
+            case MAINTENANCE -> note("In maintenance, and taking no new data", disk.title());
+            case DRAINING -> note("Being emptied, and taking no new data", disk.title());
+            case DOWN -> note("Down, and taken as lost", disk.title());
+            case OUT -> note("Out of service, and not counted in fill and room", disk.title());
+        }
+    }
+
+    private void notePlaces(final List<Disk> all) {
+        final boolean hasRacks =
+                all.stream().anyMatch(disk -> !disk.place().rack().isEmpty());
+        final boolean hasZones =
+                all.stream().anyMatch(disk -> !disk.place().zone().isEmpty());
+        if (!hasRacks) {
+            note("No racks are told: "
+                    + (hasZones
+                            ? "the " + words.node() + "s of each zone count as one rack"
+                            : "copies are kept apart by " + words.node() + " only"));
+        }
+        for (final Disk disk : all) {
+            final Place place = disk.place();
+            if ((hasRacks && place.rack().isEmpty()) || place.rack().equals("/default-rack")) {
+                note("Nobody told the rack of these " + words.node() + "s, which count as one rack", place.node());
+            }
+            if (hasZones && place.zone().isEmpty()) {
+                note("Nobody told the zone of these " + words.node() + "s, which count as one zone", place.node());
+            }
+        }
+    }
+}

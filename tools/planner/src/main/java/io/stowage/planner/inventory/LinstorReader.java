@@ -1,0 +1,162 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.ToolException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Reads {@code linstor -m storage-pool list}, and the places of {@code linstor -m node list}, in the layouts v0 and v1. */
+final class LinstorReader implements SystemReader {
+    static final String COMMAND = "linstor -m storage-pool list";
+
+    private static final long KIB = 1L << 10;
+    private static final String AUX = "Aux/";
+    private static final Pattern RACK = Pattern.compile("(?i).*[/._-]rack");
+    private static final Pattern ZONE = Pattern.compile("(?i).*[/._-](zone|site|datacenter|dc|room)");
+
+    @Override
+    public String system() {
+        return "LINSTOR";
+    }
+
+    @Override
+    public boolean knows(final InventoryFile file) {
+        return entries(file).anyMatch(entry -> isPool(entry) || isNode(entry));
+    }
+
+    /** Layout v0 has its lists in an object. */
+    private static Stream<JsonNode> entries(final InventoryFile file) {
+        return file.objects().stream()
+                .flatMap(object -> object.has("stor_pools") || object.has("nodes")
+                        ? Stream.concat(
+                                object.path("stor_pools").valueStream(),
+                                object.path("nodes").valueStream())
+                        : Stream.of(object));
+    }
+
+    private static boolean isPool(final JsonNode entry) {
+        return entry.has("node_name") && (entry.has("storage_pool_name") || entry.has("stor_pool_name"));
+    }
+
+    private static boolean isNode(final JsonNode entry) {
+        return entry.has("name") && (entry.has("net_interfaces") || entry.has("connection_status"));
+    }
+
+    @Override
+    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+        final List<JsonNode> entries =
+                files.stream().flatMap(LinstorReader::entries).toList();
+        if (entries.stream().noneMatch(LinstorReader::isPool)) {
+            throw files.getFirst().fault("it has no sizes; add the output of '" + COMMAND + "'");
+        }
+        final Map<String, JsonNode> nodes = new HashMap<>();
+        entries.stream()
+                .filter(LinstorReader::isNode)
+                .forEach(node -> nodes.put(Findings.key(Fields.text(node, "name")), node));
+        final Set<String> keys = new TreeSet<>();
+        nodes.values().forEach(node -> keys.addAll(properties(node).keySet()));
+        findings.note(
+                "LINSTOR lists no single disks: each storage pool of a node counts as one, and its name as the class");
+        if (nodes.isEmpty()) {
+            findings.note("Racks and zones are properties of nodes: add the output of 'linstor -m node list'");
+        }
+        final String rackKey = key(keys, "rack", hints.rackFrom(), RACK, findings);
+        final String zoneKey = key(keys, "zone", hints.zoneFrom(), ZONE, findings);
+        final Map<String, String> nodeOfSpace = new HashMap<>();
+        for (final JsonNode pool : entries) {
+            if (!isPool(pool)
+                    || Findings.key(Fields.text(pool, "provider_kind", "driver"))
+                            .contains("diskless")) {
+                continue;
+            }
+            final String name = Fields.text(pool, "storage_pool_name", "stor_pool_name");
+            final String host = Fields.text(pool, "node_name");
+            final String space = Fields.text(pool, "shared_space", "free_space_mgr_name");
+            if (!space.isEmpty()
+                    && !nodeOfSpace.computeIfAbsent(space, first -> host).equals(host)) {
+                findings.note("Shared by several nodes, and counted on the first", space);
+                continue;
+            }
+            final JsonNode node = nodes.getOrDefault(Findings.key(host), MissingNode.getInstance());
+            final Map<String, String> properties = properties(node);
+            final JsonNode sizes = pool.has("free_space") ? pool.get("free_space") : pool;
+            final long total = Fields.scaled(sizes, KIB, "total_capacity");
+            final long free = Fields.scaled(sizes, KIB, "free_capacity");
+            findings.add(
+                    host + '/' + name,
+                    new Disk(
+                            name,
+                            new Place(host, properties.getOrDefault(rackKey, ""), properties.getOrDefault(zoneKey, "")),
+                            name,
+                            total,
+                            free == Disk.UNKNOWN ? Disk.UNKNOWN : Math.max(0, total - free),
+                            state(node),
+                            false));
+        }
+    }
+
+    /** Layout v0 has a number for the connection: 2 is online. */
+    private static Disk.State state(final JsonNode node) {
+        if (!List.of("", "ONLINE", "CONNECTED", "1", "2").contains(Fields.text(node, "connection_status"))) {
+            return Disk.State.DOWN;
+        }
+        return node.path("flags").toString().contains("EVACUATE") ? Disk.State.DRAINING : Disk.State.UP;
+    }
+
+    /** Those that people set themselves: a map in layout v1, a list of keys and values in v0. */
+    private static Map<String, String> properties(final JsonNode node) {
+        final Map<String, String> all = new HashMap<>();
+        final JsonNode props = node.path("props");
+        if (props.isArray()) {
+            props.forEach(entry -> all.put(Fields.text(entry, "key"), Fields.text(entry, "value")));
+        } else {
+            props.propertyNames().forEach(key -> all.put(key, Fields.text(props, key)));
+        }
+        all.keySet().removeIf(key -> !key.startsWith(AUX));
+        return all;
+    }
+
+    /** The property that tells a level; empty: none does. */
+    private static String key(
+            final Set<String> keys,
+            final String level,
+            final @Nullable String told,
+            final Pattern usual,
+            final Findings findings) {
+        final String option = "--" + level + "-from";
+        if (Hints.NONE.equalsIgnoreCase(told)) {
+            return "";
+        }
+        if (told != null) {
+            return keys.stream()
+                    .filter(key -> key.equalsIgnoreCase(told) || key.equalsIgnoreCase(AUX + told))
+                    .findFirst()
+                    .orElseThrow(() -> new ToolException("no node has the property '" + told + "'; "
+                            + (keys.isEmpty()
+                                    ? "add the output of 'linstor -m node list'"
+                                    : option + " takes one of " + Findings.some(keys))));
+        }
+        final List<String> likely =
+                keys.stream().filter(usual.asMatchPredicate()).toList();
+        if (likely.size() > 1) {
+            throw new ToolException("the " + level + " of a node may be " + String.join(" or ", likely) + "; choose by "
+                    + option + ' ' + likely.getFirst());
+        }
+        if (!keys.isEmpty()) {
+            findings.note(
+                    likely.isEmpty()
+                            ? "No property is named like a " + level + "; " + option + " takes one of "
+                                    + Findings.some(keys)
+                            : "The property " + likely.getFirst() + " is taken as the " + level + "; " + option
+                                    + " takes another");
+        }
+        return likely.isEmpty() ? "" : likely.getFirst();
+    }
+}

@@ -1,0 +1,53 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.Text;
+import io.stowage.common.text.Typed;
+import io.stowage.engine.Limits;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * How data is protected: by replicas, or by an erasure code.
+ *
+ * @param dataSegments k of an erasure code; 1 for replicas.
+ * @param segments     replicas, or k + m.
+ */
+public record Redundancy(int dataSegments, int segments) {
+    /** What most systems do unless they are told otherwise. */
+    public static final Redundancy USUAL = new Redundancy(1, 3);
+
+    private static final Pattern WRITTEN =
+            Pattern.compile("(\\d{1,2})(?:\\s*\\+\\s*(\\d{1,2})|\\s*[xX]|\\s*replicas?)?");
+
+    /**
+     * Reads {@code 3} or {@code 4+2}.
+     *
+     * @throws IllegalArgumentException if it is neither, saying how to write one.
+     */
+    public static Redundancy read(final String text) {
+        final Matcher written = WRITTEN.matcher(Typed.value(text));
+        if (written.matches()) {
+            final int first = Integer.parseInt(written.group(1));
+            final Redundancy read = written.group(2) == null
+                    ? new Redundancy(1, first)
+                    : new Redundancy(first, first + Integer.parseInt(written.group(2)));
+            if (first > 0 && read.segments <= Limits.MAX_SEGMENTS_PER_EXTENT) {
+                return read;
+            }
+        }
+        throw new IllegalArgumentException("write replicas like 3, or an erasure code like 4+2; at most "
+                + Limits.MAX_SEGMENTS_PER_EXTENT + " in all");
+    }
+
+    /** How much of users' data so many bytes on disks hold. */
+    public long netBytes(final long rawBytes) {
+        return rawBytes / segments * dataSegments;
+    }
+
+    @Override
+    public String toString() {
+        return dataSegments == 1
+                ? Text.count(segments, "replica")
+                : "erasure code " + dataSegments + '+' + (segments - dataSegments);
+    }
+}

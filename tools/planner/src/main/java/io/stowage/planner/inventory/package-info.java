@@ -1,0 +1,8 @@
+/**
+ * Reads what other storage systems and spreadsheets say of their disks. {@link io.stowage.planner.inventory.Inventories} finds the reader for each file;
+ * a reader knows one system's fields and units, and hands disks and notes to {@code Findings}, which counts each disk once. Knows no engine.
+ */
+@NullMarked
+package io.stowage.planner.inventory;
+
+import org.jspecify.annotations.NullMarked;

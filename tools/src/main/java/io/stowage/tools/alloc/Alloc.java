@@ -1,0 +1,250 @@
+package io.stowage.tools.alloc;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.blocking.Allocation;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.Funnel;
+import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.ResultCode;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.Limits;
+import io.stowage.engine.placement.PlacementRequest;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Table;
+import io.stowage.tools.connect.ClientCommand;
+import io.stowage.tools.connect.Named;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Reserves space for new extents by hand, on behalf of an extent manager. */
+@Command(
+        name = "alloc",
+        description = "Reserve space for new extents, on behalf of an extent manager, and print where they go.",
+        footer = {
+            "",
+            "A reservation stays until it is given back, or until the extent manager reports a table without it. Nothing reports for",
+            "extent manager 1000, the default: 'stowage free' gives back, 'stowage em remove 1000' forgets all of it."
+        })
+public final class Alloc extends ClientCommand {
+    private static final int SEGMENTS_PER_REQUEST = 16_384;
+
+    /** Extents in the table for people. */
+    private static final int MAX_SHOWN = 10_000;
+
+    @Mixin
+    private Resiliency resiliency = new Resiliency();
+
+    @Mixin
+    private ClassOptions spaceClass = new ClassOptions();
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "N",
+            description = "How many extents, of at most " + Locations.MAX_SEGMENTS + " segments in all. Default: 1.")
+    private int count = 1;
+
+    @Option(
+            names = "--purpose",
+            paramLabel = "PURPOSE",
+            description = "NEW (default), SINK, ELEVATE or TEMPORARY; the last may use space that new data may not.")
+    private String purpose = "NEW";
+
+    @Option(
+            names = "--pool",
+            paramLabel = "POOL",
+            description = "Storage pool, by name or id. Default: the default pool.")
+    private Named pool = Named.NONE;
+
+    @Option(names = "--prefer", paramLabel = "CHUNK", description = "Chunk for the first segment, if its load allows.")
+    private Named prefer = Named.NONE;
+
+    @Option(names = "--exclude", split = ",", paramLabel = "CHUNK", description = "Chunks not to be used.")
+    private List<Named> exclude = List.of();
+
+    @Option(
+            names = "--existing",
+            split = ",",
+            paramLabel = "CHUNK",
+            description = "Chunks that hold segments of the extent already.")
+    private List<Named> existing = List.of();
+
+    @Option(
+            names = "--partial",
+            description = "Take what fits where not all fits. Without it all extents are reserved, or none.")
+    private boolean partial;
+
+    @Mixin
+    private EmOptions em = new EmOptions();
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    private int preferred;
+    private List<Integer> excluded = List.of();
+    private List<Integer> held = List.of();
+
+    /** Made by picocli. */
+    public Alloc() {}
+
+    @Override
+    protected void check() {
+        if (count < 1) {
+            throw new ParameterException(spec().commandLine(), "--count must be at least 1, not " + count);
+        }
+        final int segments = resiliency.told().segments();
+        if ((long) count * segments > Locations.MAX_SEGMENTS) {
+            throw new ParameterException(
+                    spec().commandLine(),
+                    "--count must be at most " + Locations.MAX_SEGMENTS / segments + ", not " + count
+                            + ": a command reserves at most " + Locations.MAX_SEGMENTS + " segments");
+        }
+        checkList("--exclude", exclude, PlacementRequest.MAX_EXCLUDED);
+        checkList("--existing", existing, Limits.MAX_SEGMENTS_PER_EXTENT);
+        spaceClass.number();
+        spaceClass.checkSize();
+        purpose();
+    }
+
+    private void checkList(final String option, final List<Named> chunks, final int most) {
+        if (chunks.size() > most) {
+            throw new ParameterException(
+                    spec().commandLine(), option + " takes at most " + most + " chunks, not " + chunks.size());
+        }
+    }
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        final int poolId = pool.pool(operator);
+        preferred = prefer.chunk(operator);
+        excluded = Named.chunks(exclude, operator);
+        held = Named.chunks(existing, operator);
+        final EmOptions.Sender sender = em.connect(operator);
+        final Resiliency.Told told = resiliency.told();
+        final int perRequest = Math.max(1, SEGMENTS_PER_REQUEST / told.segments());
+        Reserved reserved = Reserved.nothing(sender, spaceClass);
+        while (reserved.extents().size() < count) {
+            final int asked = Math.min(perRequest, count - reserved.extents().size());
+            final Allocation allocation;
+            try {
+                allocation = operator.reserve(
+                        request(told, poolId, asked), sender.em(), sender.incarnation(), sender.version());
+                if (allocation.items().isEmpty()) {
+                    allocation.outcome().orThrow();
+                }
+            } catch (final StowageException failed) {
+                final boolean isUnknown = failed.result() == ResultCode.NULL_VAL;
+                throw refused(operator, reserved, null, String.valueOf(failed.getMessage()), isUnknown ? asked : 0);
+            }
+            final AllocatedItem item = allocation.items().getFirst();
+            reserved = reserved.and(item);
+            if (item.result() != ResultCode.OK) {
+                final RefusalText text = new RefusalText(
+                        operator,
+                        poolId,
+                        spaceClass,
+                        told,
+                        purpose(),
+                        count,
+                        partial,
+                        !exclude.isEmpty() || !existing.isEmpty());
+                throw refused(
+                        operator,
+                        reserved,
+                        item,
+                        text.why(
+                                allocation.outcome(),
+                                item,
+                                asked,
+                                reserved.extents().size()),
+                        0);
+            }
+        }
+        show(reserved, ResultCode.OK, null);
+        return ExitCode.OK;
+    }
+
+    private ReserveRequest request(final Resiliency.Told told, final int poolId, final int extents) {
+        final ReserveRequest request = new ReserveRequest()
+                .item(spaceClass.number(), purpose(), extents)
+                .segmentBytes(spaceClass.segmentBytes())
+                .pool(poolId)
+                .prefer(preferred)
+                .partial(partial);
+        if (told.replicas() > 0) {
+            request.replicas(told.replicas());
+        } else {
+            request.erasureCode(told.data(), told.parity());
+        }
+        excluded.forEach(request::exclude);
+        held.forEach(request::existing);
+        return request;
+    }
+
+    /**
+     * Ends a command that did not get all: what it got before is kept where a part was wanted, and given back otherwise.
+     *
+     * @param unknown extents of a request that nobody has answered.
+     */
+    private ToolException refused(
+            final BlockingOperator operator,
+            final Reserved got,
+            final @Nullable AllocatedItem item,
+            final String why,
+            final int unknown) {
+        final GiveBack given =
+                partial ? GiveBack.NOTHING : GiveBack.of(operator, got.sender().incarnation(), got.locations());
+        final Reserved kept = got.without(given.segments());
+        if ((item != null && json) || !kept.extents().isEmpty()) {
+            show(kept, item == null ? ResultCode.PARTIAL : item.result(), item == null ? null : item.funnel());
+        }
+        final int left = partial ? 0 : kept.extents().size();
+        return new ToolException(
+                new Shortfall(got.sender(), count, got.extents().size(), partial, given, left, unknown, why).text());
+    }
+
+    private void show(final Reserved reserved, final ResultCode result, final @Nullable Funnel funnel) {
+        if (json) {
+            terminal().line(Json.line(reserved.asJson(result, count, funnel)));
+            return;
+        }
+        final List<List<Integer>> extents = reserved.extents();
+        final int shown = Math.min(extents.size(), MAX_SHOWN);
+        terminal()
+                .line(Table.of(
+                        IntStream.range(0, shown).boxed().toList(),
+                        List.of(
+                                Column.figure("EXTENT", index -> index + 1),
+                                Column.word(
+                                        "CHUNKS",
+                                        index -> extents.get(index).stream()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(", ")))),
+                        terminal().hasColour()));
+        if (shown < extents.size()) {
+            terminal().line("... and " + Text.count(extents.size() - shown) + " more; --json names all");
+        }
+        terminal()
+                .line(Text.count(extents.size()) + (extents.size() == 1 ? " extent of " : " extents of ")
+                        + resiliency.told().text()
+                        + ", " + Text.bytes(reserved.segmentBytes()) + " each, " + reserved.provision() + ' '
+                        + reserved.tier() + ": " + Text.bytes(reserved.bytes())
+                        + " reserved for extent manager " + reserved.sender().em() + " under space version "
+                        + reserved.sender().version());
+    }
+
+    private Purpose purpose() {
+        return ClassOptions.choose(
+                spec(), "--purpose", purpose, List.of(Purpose.NEW, Purpose.SINK, Purpose.ELEVATE, Purpose.TEMPORARY));
+    }
+}

@@ -1,0 +1,131 @@
+package io.stowage.tools.alloc;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ReservationRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.status.Rows;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.connect.ClientCommand;
+import io.stowage.tools.connect.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Gives back reserved space by hand, on behalf of an extent manager. */
+@Command(
+        name = "free",
+        description = "Give back reserved space, on behalf of an extent manager, and print what is left.",
+        footer = {
+            "",
+            "  stowage alloc --thick --count 10 --json > locations.json",
+            "  stowage free --from locations.json",
+            "  stowage free --thick --chunks 1,2,3        one segment on each of the chunks 1, 2 and 3"
+        })
+public final class Free extends ClientCommand {
+    @Option(
+            names = "--chunks",
+            split = ",",
+            paramLabel = "CHUNK",
+            description = "Chunks that give back one segment each; name one twice for two.")
+    private List<Named> chunks = List.of();
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Give back all that 'stowage alloc --json' printed; - reads standard input.")
+    private @Nullable String from;
+
+    @Mixin
+    private ClassOptions spaceClass = new ClassOptions();
+
+    @Mixin
+    private EmOptions em = new EmOptions();
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    /** Made by picocli. */
+    public Free() {}
+
+    @Override
+    protected void check() {
+        if (chunks.isEmpty() == (from == null)) {
+            throw new ParameterException(
+                    spec().commandLine(), "name either the chunks with --chunks, or a file with --from");
+        }
+        spaceClass.number();
+    }
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        final Locations locations;
+        if (from == null) {
+            final EmOptions.Sender sender = em.require(operator);
+            locations = new Locations(
+                    sender.em(),
+                    sender.version(),
+                    spaceClass.tier(),
+                    spaceClass.provision(),
+                    spaceClass.priority(),
+                    segmentBytes(operator),
+                    Named.chunks(chunks, operator));
+        } else {
+            locations = Locations.read(from, terminal().in());
+        }
+        final long incarnation = operator.ems().stream()
+                .filter(row -> row.em() == locations.em())
+                .findFirst()
+                .orElseThrow(() ->
+                        new ToolException("no extent manager " + locations.em() + "; 'stowage em list' shows all"))
+                .incarnation();
+        final GiveBack given = GiveBack.of(operator, incarnation, locations);
+        if (!given.isWhole()) {
+            throw new ToolException(given.failure()
+                    + (given.segments() == 0
+                            ? ""
+                            : "; the first " + Text.count(given.segments()) + " of "
+                                    + Text.count(locations.chunks().size()) + " segments were given back before"));
+        }
+        show(operator, locations, given.position());
+        return ExitCode.OK;
+    }
+
+    private void show(final BlockingOperator operator, final Locations given, final long position) {
+        final List<ReservationRow> left = operator.reservations(given.em());
+        final long freedBytes = given.segmentBytes() * given.chunks().size();
+        if (json) {
+            terminal()
+                    .line(Json.line(Json.object(
+                            "result", "OK",
+                            "em", given.em(),
+                            "version", given.version(),
+                            "segments", given.chunks().size(),
+                            "freedBytes", freedBytes,
+                            "position", position,
+                            "left", left.stream().map(Rows::reservation).toList())));
+            return;
+        }
+        final long leftBytes = left.stream().mapToLong(ReservationRow::bytes).sum();
+        terminal()
+                .line(Text.count(given.chunks().size()) + (given.chunks().size() == 1 ? " segment, " : " segments, ")
+                        + Text.bytes(freedBytes) + ", given back; " + Text.bytes(leftBytes)
+                        + " stay reserved for extent manager " + given.em());
+    }
+
+    private long segmentBytes(final BlockingOperator operator) {
+        if (spaceClass.segmentBytes() > 0) {
+            return spaceClass.segmentBytes();
+        }
+        return operator.config().stream()
+                .filter(row -> row.key() == ConfigKey.EXTENT_BYTES)
+                .findFirst()
+                .orElseThrow(() -> new ToolException("the server does not tell its extent size; name --segment-size"))
+                .value();
+    }
+}

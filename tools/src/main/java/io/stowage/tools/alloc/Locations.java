@@ -1,0 +1,89 @@
+package io.stowage.tools.alloc;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.ToolException;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Segments that were reserved together.
+ *
+ * @param em           that they are reserved for.
+ * @param version      space version of their reservation.
+ * @param segmentBytes nominal bytes of each.
+ * @param chunks       ids, one a segment.
+ */
+record Locations(
+        int em,
+        long version,
+        Tier tier,
+        Provision provision,
+        Priority priority,
+        long segmentBytes,
+        List<Integer> chunks) {
+    /** The most that one command reserves, so that what it prints can be held and read again. */
+    static final int MAX_SEGMENTS = 4 << 20;
+
+    /** Each segment takes 11 characters at most. */
+    private static final int MAX_CHARACTERS = 64 << 20;
+
+    private static final int MAX_DEPTH = 8;
+
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxDocumentLength(MAX_CHARACTERS)
+                            .maxNestingDepth(MAX_DEPTH)
+                            .build())
+                    .build())
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .changeDefaultNullHandling(all -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .build();
+
+    /** What {@code alloc --json} prints, as far as it is needed to give the space back. */
+    private record Printed(
+            int em,
+            long version,
+            Tier tier,
+            Provision provision,
+            Priority priority,
+            long segmentBytes,
+            List<List<Integer>> extents) {}
+
+    /** Reads what {@code alloc --json} printed. */
+    static Locations read(final String name, final Reader standardInput) {
+        try (Reader file =
+                name.equals("-") ? Reader.nullReader() : TextReader.of(Files.newInputStream(Path.of(name)))) {
+            final Printed printed = JSON.readValue(name.equals("-") ? standardInput : file, Printed.class);
+            return new Locations(
+                    printed.em,
+                    printed.version,
+                    printed.tier,
+                    printed.provision,
+                    printed.priority,
+                    printed.segmentBytes,
+                    printed.extents.stream().flatMap(List::stream).toList());
+        } catch (final JacksonIOException | IOException missing) {
+            throw new ToolException("'" + name + "' cannot be read; check its name and permissions", missing);
+        } catch (final JacksonException wrong) {
+            throw new ToolException(
+                    (name.equals("-") ? "standard input" : name) + " is not what 'stowage alloc --json' prints: "
+                            + wrong.getOriginalMessage().lines().findFirst().orElse(""),
+                    wrong);
+        }
+    }
+}

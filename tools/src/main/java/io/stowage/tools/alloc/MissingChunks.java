@@ -1,0 +1,119 @@
+package io.stowage.tools.alloc;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.Funnel;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.Tier;
+import io.stowage.common.explain.MissingWords;
+import io.stowage.common.explain.UnusableChunks;
+import io.stowage.common.text.Text;
+import io.stowage.engine.explain.Explanation.HeldBack;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Fleet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Why too few chunks were found for an extent: what {@code explain} says, as far as the reply and the list of chunks tell it.
+ *
+ * @param funnel        of the extent that did not fit: those before it in the request have taken their space by then.
+ * @param nodesApart    whether each segment needs a node of its own.
+ * @param hasExclusions whether the request rules chunks out.
+ */
+record MissingChunks(
+        Fleet fleet, int pool, Tier tier, Funnel funnel, int segments, boolean nodesApart, boolean hasExclusions) {
+    /**
+     * Clauses without a full stop.
+     *
+     * @param withRoom what each segment needs, in words.
+     */
+    String why(final String withRoom) {
+        final List<String> clauses = new ArrayList<>();
+        if (funnel.notIsolated() == 0) {
+            clauses.add(unusable().why(funnel.registered()));
+        } else {
+            clauses.add("an extent needs " + Text.count(segments, nodesApart ? "node" : "chunk") + ' ' + withRoom);
+            clauses.add(have());
+            if (funnel.space() < funnel.tier()) {
+                clauses.add("without room: " + Text.count(funnel.tier() - funnel.space(), "chunk"));
+            }
+        }
+        final List<HeldBack> held = heldBack();
+        if (!held.isEmpty()) {
+            clauses.add(MissingWords.heldBack(held));
+        }
+        return String.join("; ", clauses);
+    }
+
+    /** What helps; a server of 0.2 tells no reason. */
+    String remedy(final Reason reason) {
+        final boolean isUntold = reason == Reason.NONE;
+        final boolean isHeldBack = !heldBack().isEmpty();
+        if (funnel.notIsolated() == 0 || (isHeldBack && (reason == Reason.CHUNKS_UNUSABLE || isUntold))) {
+            return unusable().remedy(funnel.registered());
+        }
+        if (reason == Reason.OVERSUBSCRIBED) {
+            return "free or add space, or raise OVERSUBSCRIPTION_PPM";
+        }
+        if (funnel.tier() == 0) {
+            return "no chunk offers the tier " + tier + ": choose the other --tier";
+        }
+        if (reason == Reason.CHUNKS_FULL || (isUntold && funnel.space() < funnel.tier())) {
+            return "ask for less, give something back, or add chunks";
+        }
+        return "add " + (nodesApart ? "nodes" : "chunks") + (hasExclusions ? ", exclude fewer" : "")
+                + ", or ask for fewer replicas"
+                + (nodesApart && !hasExclusions && funnel.space() >= segments
+                        ? ", or let replicas share a node: stowage config set MIN_SPREAD CHUNK"
+                        : "");
+    }
+
+    /** The funnel counts chunks: their nodes are known where all that are usable have the room. */
+    private String have() {
+        if (funnel.space() == 0 || (!nodesApart && funnel.space() < segments)) {
+            return MissingWords.have(funnel.space());
+        }
+        if (nodesApart && !hasExclusions && funnel.space() == funnel.tier()) {
+            return MissingWords.have(inPool().filter(Fill::takesNewData)
+                    .filter(chunk -> (tier == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0)
+                    .mapToInt(ChunkRow::node)
+                    .distinct()
+                    .count());
+        }
+        final String chunks = Text.count(funnel.space(), "chunk") + (funnel.space() == 1 ? " has it" : " have it");
+        if (funnel.space() < segments) {
+            return chunks;
+        }
+        return chunks
+                + (hasExclusions
+                        ? ", but too many are excluded, or stand beside a segment of the extent"
+                        : ", on too few nodes");
+    }
+
+    private Stream<ChunkRow> inPool() {
+        return fleet.chunks().stream().filter(chunk -> chunk.pool() == pool);
+    }
+
+    private List<HeldBack> heldBack() {
+        return inPool().filter(chunk -> !Fill.takesNewData(chunk))
+                .sorted(Comparator.comparingInt(ChunkRow::chunk))
+                .map(chunk -> new HeldBack(
+                        chunk.chunk(),
+                        chunk.node(),
+                        fleet.nodeName(chunk.node()),
+                        chunk.adminState(),
+                        chunk.health(),
+                        chunk.isolation() == Isolation.MAINTENANCE,
+                        chunk.isolation() == Isolation.SUBHEALTH))
+                .toList();
+    }
+
+    private UnusableChunks unusable() {
+        final UnusableChunks unusable = new UnusableChunks();
+        heldBack().forEach(held -> unusable.add(held.adminState(), held.health(), held.isMaintenance()));
+        return unusable;
+    }
+}

@@ -1,0 +1,159 @@
+package io.stowage.tools.alloc;
+
+import io.stowage.client.ResultText;
+import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Refusals;
+import io.stowage.common.explain.MissingWords;
+import io.stowage.common.text.Text;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.WorstLoss;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says why an allocation by hand was refused, and what can be done about it.
+ *
+ * @param pool  id; 0: the default pool.
+ * @param count extents that were wanted in all.
+ */
+record RefusalText(
+        BlockingOperator operator,
+        int pool,
+        ClassOptions spaceClass,
+        Resiliency.Told resiliency,
+        Purpose purpose,
+        int count,
+        boolean isPartial,
+        boolean hasExcluded) {
+    /**
+     * One line.
+     *
+     * @param asked extents of the request that was refused.
+     * @param had   extents that were granted so far.
+     */
+    String why(final Outcome outcome, final AllocatedItem item, final int asked, final int had) {
+        final String tellsMore = outcome.position() > 0
+                ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
+                : "";
+        final boolean passes = Refusals.passes(item.reason());
+        final String missing;
+        final String remedy;
+        if (outcome.reason() == Reason.REBUILD_HEADROOM) {
+            missing = (asked > 1 ? "after those before it, " : "") + "an extent "
+                    + MissingWords.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
+            remedy = "free or add space, or lower "
+                    + (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
+                    + "REBUILD_HEADROOM";
+        } else if (isExplainedByFunnel(item.result(), outcome.reason())) {
+            final List<ConfigRow> config = operator.config();
+            final MissingChunks chunks = new MissingChunks(
+                    Fleet.of(operator),
+                    poolId(),
+                    spaceClass.tier(),
+                    item.funnel(),
+                    resiliency.segments(),
+                    MinSpread.isNode(config),
+                    hasExcluded);
+            final boolean isBehindOthers =
+                    asked > 1 && item.funnel().space() < item.funnel().tier();
+            missing = (isBehindOthers ? "after those before it, " : "") + chunks.why(withRoom(config, item));
+            remedy = chunks.remedy(item.reason());
+        } else {
+            return item.result() + ": "
+                    + ResultText.of(outcome.result(), outcome.reason(), outcome.expected(), outcome.found())
+                    + allOrNone(item, had)
+                    + tellsMore;
+        }
+        // Where nothing is usable the result's name would mislead: it is not space that is missing.
+        return (item.funnel().notIsolated() == 0 && outcome.reason() == Reason.NONE ? "" : item.result() + ": ")
+                + missing + "; "
+                + (passes ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, had))
+                + tellsMore;
+    }
+
+    private String withRoom(final List<ConfigRow> config, final AllocatedItem item) {
+        return MissingWords.withRoom(
+                item.segmentBytes(),
+                value(
+                        config,
+                        purpose == Purpose.TEMPORARY ? ConfigKey.HEADROOM_PROTECT_PPM : ConfigKey.HEADROOM_NEW_PPM),
+                spaceClass.provision() == Provision.THIN);
+    }
+
+    private static long value(final List<ConfigRow> config, final ConfigKey key) {
+        return config.stream()
+                .filter(row -> row.key() == key)
+                .mapToLong(ConfigRow::value)
+                .sum();
+    }
+
+    private String allOrNone(final AllocatedItem item, final int had) {
+        return count > 1
+                        && !isPartial
+                        && item.result() == ResultCode.NO_SPACE
+                        && item.funnel().notIsolated() > 0
+                ? "; of the " + Text.count(count)
+                        + " extents of a request all are granted or none: ask for fewer" + fitting(had)
+                        + ", or take what fits with --partial"
+                : "";
+    }
+
+    /** How many fit, of the usual kinds, with those that were granted before. */
+    private String fitting(final int had) {
+        final int replicas = resiliency.replicas();
+        if (spaceClass.segmentBytes() != 0 || hasExcluded || (replicas != 2 && replicas != 3)) {
+            return "";
+        }
+        final int id = poolId();
+        return operator.usableRoom().stream()
+                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                .map(row ->
+                        " (" + Text.count(had + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Why a pool takes no more new data though it has room: clauses that go on after what is left. */
+    private String headroom() {
+        final int id = poolId();
+        final List<LossRow> losses = operator.worstLosses();
+        final Fleet fleet = Fleet.of(operator);
+        return operator.headroom().stream()
+                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                .map(row -> kept(row) + loss(WorstLoss.of(row, losses, fleet, MinSpread.isNode(operator.config()))))
+                .collect(Collectors.joining());
+    }
+
+    private static String kept(final HeadroomRow row) {
+        return row.keptBytes() == 0
+                ? "; the rest stays free, so that what is lost can be rebuilt"
+                : "; " + MissingWords.kept(row.keptBytes());
+    }
+
+    private static String loss(final @Nullable WorstLoss loss) {
+        return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
+    }
+
+    /** Chunks were counted where some lacked; what cannot be meant and what is kept for a rebuild has a reason of its own. */
+    private static boolean isExplainedByFunnel(final ResultCode result, final Reason reason) {
+        return reason == Reason.NONE
+                && (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN || result == ResultCode.PARTIAL);
+    }
+
+    private int poolId() {
+        return pool == 0 ? operator.pools().getFirst().pool() : pool;
+    }
+}

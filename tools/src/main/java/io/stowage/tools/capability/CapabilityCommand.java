@@ -1,0 +1,172 @@
+package io.stowage.tools.capability;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.common.text.Json;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.TableCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** What chunks and extent managers can do, and which of that all must be able to do. */
+@Command(
+        name = "capability",
+        description = "Capabilities of chunks and extent managers: list, hold, release.",
+        subcommands = {
+            CapabilityCommand.ListCapabilities.class,
+            CapabilityCommand.Hold.class,
+            CapabilityCommand.Release.class
+        })
+public final class CapabilityCommand extends Group {
+    /** Made by picocli. */
+    public CapabilityCommand() {}
+
+    /** One capability of either kind of daemon. */
+    private record Row(int number, String of, String state, int having, List<Integer> lacking) {
+        private static final int NAMED = 8;
+
+        private String lackingNames() {
+            return lacking.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "))
+                    + (lacking.size() > NAMED ? " and " + (lacking.size() - NAMED) + " more" : "");
+        }
+    }
+
+    /** All capabilities that anybody has. */
+    @Command(
+            name = "list",
+            description = "List all capabilities: whether they are enabled or held, and who lacks them.")
+    static final class ListCapabilities extends TableCommand {
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            final SteeringStatus steering = operator.steering();
+            final List<Row> rows = new ArrayList<>();
+            add(
+                    rows,
+                    "chunks",
+                    operator.chunks().stream().collect(Collectors.toMap(ChunkRow::chunk, ChunkRow::capabilities)),
+                    steering.capabilities(),
+                    steering.heldCapabilities());
+            add(
+                    rows,
+                    "extent managers",
+                    operator.emCapabilities(),
+                    steering.emCapabilities(),
+                    steering.heldEmCapabilities());
+            return new Listing<>(
+                    rows,
+                    row -> Json.object(
+                            "capability", row.number(),
+                            "of", row.of(),
+                            "state", row.state(),
+                            "having", row.having(),
+                            "lacking", row.lacking()),
+                    List.of(
+                            Column.figure("CAPABILITY", Row::number),
+                            Column.word("OF", Row::of),
+                            Column.word("STATE", Row::state),
+                            Column.figure("HAVE IT", Row::having),
+                            Column.word("LACK IT", Row::lackingNames)),
+                    "no capabilities: no daemon has told of any");
+        }
+
+        private static void add(
+                final List<Row> rows,
+                final String of,
+                final Map<Integer, Long> byId,
+                final long enabled,
+                final long held) {
+            final long known = byId.values().stream().reduce(enabled | held, (a, b) -> a | b);
+            for (int number = 0; number < Long.SIZE; number++) {
+                final long bit = 1L << number;
+                if ((known & bit) != 0) {
+                    final List<Integer> lacking = byId.entrySet().stream()
+                            .filter(each -> (each.getValue() & bit) == 0)
+                            .map(Map.Entry::getKey)
+                            .sorted()
+                            .toList();
+                    rows.add(new Row(
+                            number,
+                            of,
+                            (enabled & bit) != 0 ? "ENABLED" : (held & bit) != 0 ? "HELD" : "WAITING",
+                            byId.size() - lacking.size(),
+                            lacking));
+                }
+            }
+        }
+    }
+
+    /** Changes what is held back. */
+    abstract static class Change extends ActionCommand {
+        @Parameters(
+                paramLabel = "CAPABILITY",
+                converter = Bits.class,
+                description = "Number, as 'capability list' shows it; or bits, as messages print them: 0x8.")
+        private long bits;
+
+        @Option(names = "--em", description = "A capability of extent managers, not of chunks.")
+        private boolean ofExtentManagers;
+
+        final int hold(final BlockingOperator operator, final boolean isHeld, final String done) {
+            return tell(
+                    operator.command(() -> operator.client().holdCapability(bits, isHeld, ofExtentManagers)),
+                    done,
+                    "capabilities",
+                    bits);
+        }
+    }
+
+    /** Keeps one from being enabled. */
+    @Command(name = "hold", description = "Keep a capability from being enabled, even when all have it.")
+    static final class Hold extends Change {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            return hold(operator, true, "it is held back: nobody may rely on it before 'stowage capability release'");
+        }
+    }
+
+    /** Lets one be enabled. */
+    @Command(name = "release", description = "Let a capability be enabled as soon as all have it.")
+    static final class Release extends Change {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            return hold(
+                    operator, false, "it is enabled as soon as all have it; from then on whoever lacks it is refused");
+        }
+    }
+
+    /** A number from 0 to 63, or the bits themselves. */
+    static final class Bits implements ITypeConverter<Long> {
+        @Override
+        public Long convert(final String text) {
+            final String value = text.strip();
+            try {
+                if (value.startsWith("0x") || value.startsWith("0X")) {
+                    return Long.parseUnsignedLong(value.substring(2), 16);
+                }
+                final int number = Integer.parseInt(value);
+                if (number >= 0 && number < Long.SIZE) {
+                    return 1L << number;
+                }
+            } catch (final NumberFormatException notANumber) {
+                throw wrong(text);
+            }
+            throw wrong(text);
+        }
+
+        private static TypeConversionException wrong(final String text) {
+            return new TypeConversionException(
+                    "'" + text + "' is no capability: tell its number, 0 to 63, or bits as 0x8");
+        }
+    }
+}

@@ -1,0 +1,326 @@
+package io.stowage.tools.chunk;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.Created;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.PoolWithout;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Candidates;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.drain.Drain;
+import io.stowage.tools.drain.DrainOptions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Changing chunks. */
+final class ChunkActions {
+    private ChunkActions() {}
+
+    /** A command on one chunk. */
+    abstract static class OneChunk extends ActionCommand {
+        @Parameters(index = "0", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
+        private Named named = Named.NONE;
+
+        private int chunk;
+
+        @Override
+        protected final int run(final BlockingOperator operator) {
+            chunk = named.chunk(operator);
+            return act(operator);
+        }
+
+        abstract int act(BlockingOperator operator);
+
+        final int chunk() {
+            return chunk;
+        }
+
+        /** Before anything is asked or done; scripts go on. */
+        final void warnOf(final List<String> warnings) {
+            warnings.forEach(warning -> terminal().error("warning: " + warning));
+        }
+
+        /**
+         * Empties the chunk and forgets it.
+         *
+         * @param next what follows for its node, once that is done.
+         */
+        final int drain(
+                final BlockingOperator operator,
+                final String verb,
+                final Confirmation confirmation,
+                final DrainOptions options,
+                final BiFunction<Fleet, ChunkRow, String> next) {
+            final Fleet fleet = Fleet.of(operator);
+            final ChunkRow row = FleetSearch.chunk(fleet, chunk);
+            final String subject = "chunk " + chunk + " (" + fleet.name(row) + ')';
+            final Drain drain = new Drain(operator, terminal(), fleet, List.of(row), true);
+            if (options.isDryRun()) {
+                return drain.preview(this);
+            }
+            drain.run(verb + ' ' + subject + '?', confirmation, options, false);
+            // Read anew: the wait may have been long.
+            final String done =
+                    subject + " is forgotten: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
+            return tell(
+                    drain.outcome(),
+                    drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"),
+                    drain.json("chunk", chunk));
+        }
+
+        /** For questions. */
+        final String label() {
+            return "chunk " + named.with(chunk);
+        }
+    }
+
+    /** Makes a chunk known. */
+    @Command(name = "register", description = "Make a chunk known, and its node; the same again changes nothing.")
+    static final class Register extends ActionCommand {
+        @Parameters(paramLabel = "IP:PORT", description = "Data IP of its node, and its port there.")
+        private String address = "";
+
+        @Option(names = "--pool", description = "Storage pool. Default: the default pool.")
+        private String pool = "";
+
+        @Option(
+                names = "--raw-capacity",
+                paramLabel = "SIZE",
+                description = "Raw capacity for the licence, as in 4TiB.")
+        private String rawCapacity = "0";
+
+        @Option(
+                names = "--id",
+                paramLabel = "ID",
+                description =
+                        "Id that it had, where the state has lost it or has it at another address, and the chunk does not tell it.")
+        private int had;
+
+        private String ip = "";
+        private int port;
+
+        @Override
+        protected void check() {
+            final int colon = address.lastIndexOf(':');
+            final String host = address.substring(0, Math.max(0, colon)).strip();
+            final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
+            try {
+                ip = isBracketed ? host.substring(1, host.length() - 1) : host;
+                port = Integer.parseInt(address.substring(colon + 1).strip());
+            } catch (final NumberFormatException notAPort) {
+                ip = "";
+            }
+            // Without brackets the last group of an IPv6 address would be taken for a port.
+            if (ip.isEmpty() || !IpAddresses.isPort(port) || (!isBracketed && ip.indexOf(':') >= 0)) {
+                throw new ParameterException(
+                        spec().commandLine(),
+                        "'" + address + "' is not an address; write it like 10.0.0.1:10201 or [fd00::1]:10201");
+            }
+        }
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final Supplier<Created> registration =
+                    () -> operator.registerChunk(had, ip, port, pool, Text.bytes(rawCapacity), 0);
+            final FormerId former = had == 0 ? null : new FormerId(operator, had, ip, port);
+            final Created created = former == null ? registration.get() : former.register(registration);
+            if (created.outcome().isOk() && former != null && former.displaced() != 0) {
+                terminal()
+                        .error("warning: chunk " + former.displaced()
+                                + " had that address, and holds nothing; start its"
+                                + " daemon again as chunk " + had
+                                + " (docs/operating/backup.md), then: stowage chunk remove "
+                                + former.displaced());
+            }
+            return tell(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());
+        }
+    }
+
+    /** Moves a chunk to another pool. */
+    @Command(name = "move", description = "Move a chunk without segments to another pool.")
+    static final class Move extends OneChunk {
+        @Option(names = "--pool", required = true, paramLabel = "ID", description = "Pool: its id or name.")
+        private Named named = Named.NONE;
+
+        @Override
+        int act(final BlockingOperator operator) {
+            final int pool = named.pool(operator);
+            return tell(
+                    operator.command(() -> operator.client().moveChunk(chunk(), pool)),
+                    "chunk " + chunk() + " is in pool " + pool,
+                    "chunk",
+                    chunk());
+        }
+    }
+
+    /** Makes way for a new disk. */
+    @Command(
+            name = "replace",
+            description =
+                    "Replace a disk: wait until its chunk is emptied, or rebuilt if it is silent or lost, and forget it.")
+    static final class Replace extends OneChunk {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Mixin
+        private DrainOptions options = new DrainOptions();
+
+        @Override
+        int act(final BlockingOperator operator) {
+            return drain(operator, "Replace", confirmation, options, Replace::successor);
+        }
+
+        /** The server does not know which disk stands in whose place: if one does, it is likely the node's newest. */
+        private static String successor(final Fleet fleet, final ChunkRow old) {
+            final String running = fleet.chunks().stream()
+                    .filter(chunk -> chunk.node() == old.node()
+                            && chunk.pool() == old.pool()
+                            && chunk.chunk() > old.chunk()
+                            && !FleetSearch.isDead(chunk)
+                            && chunk.adminState() == AdminState.IN_USE)
+                    .max(Comparator.comparingInt(ChunkRow::chunk))
+                    .map(chunk -> "chunk " + chunk.chunk() + " (" + fleet.name(chunk)
+                            + ") joined later and works: if that is not its successor, ")
+                    .orElse("");
+            return "; " + running + "an empty disk in its place on " + fleet.nodeName(old.node()) + " (" + old.ip()
+                    + ") becomes a new chunk";
+        }
+    }
+
+    /** Starts an evacuation. */
+    @Command(name = "remove", description = "Start the removal of a chunk: it gets nothing new, and is evacuated.")
+    static final class Remove extends OneChunk {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Option(
+                names = "--wait",
+                description = "Wait until it is emptied, or rebuilt if it is silent or lost, and forget it.")
+        private boolean waits;
+
+        @Option(
+                names = "--force",
+                description = "With --wait: start though the other chunks cannot take all that leaves.")
+        private boolean force;
+
+        @Option(
+                names = "--dry-run",
+                description =
+                        "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+        private boolean dryRun;
+
+        @Override
+        int act(final BlockingOperator operator) {
+            if (waits || dryRun) {
+                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force, dryRun), (_, _) -> "");
+            }
+            // Scripts rely on this to start whatever speaks against it.
+            final Fleet fleet = Fleet.of(operator);
+            final Drain drain =
+                    new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
+            drain.warn();
+            confirmation.require("Remove " + label() + '?' + drain.brief());
+            return tell(
+                    operator.command(() -> operator.client().removeChunk(chunk())),
+                    "chunk " + chunk()
+                            + " is being removed; once nothing is left there: stowage chunk complete-removal "
+                            + chunk(),
+                    "chunk",
+                    chunk());
+        }
+    }
+
+    /** Back to use. */
+    @Command(name = "cancel-removal", description = "Take a chunk that is being removed back into use.")
+    static final class CancelRemoval extends OneChunk {
+        @Override
+        int act(final BlockingOperator operator) {
+            return tell(
+                    operator.command(() -> operator.client().cancelRemoval(chunk())),
+                    "chunk " + chunk() + " is in use again",
+                    "chunk",
+                    chunk());
+        }
+    }
+
+    /** Forgets an empty chunk. */
+    @Command(
+            name = "complete-removal",
+            description = "Forget a chunk that is being removed and holds nothing any more.")
+    static final class CompleteRemoval extends OneChunk {
+        @Option(names = "--remove-node", description = "Forget its node too, if this was its last chunk.")
+        private boolean removeNode;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int act(final BlockingOperator operator) {
+            warnOf(PoolWithout.warnings(operator, chunk()));
+            confirmation.require("Forget " + label() + (removeNode ? " and its node if it was the last" : "") + "?");
+            return tell(
+                    operator.command(() -> operator.client().completeRemoval(chunk(), removeNode)),
+                    "chunk " + chunk() + " is removed",
+                    "chunk",
+                    chunk());
+        }
+    }
+
+    /** Sub-health by hand. */
+    @Command(name = "isolate", description = "Isolate a chunk by hand (it gets nothing new), or let it back in.")
+    static final class Isolate extends OneChunk {
+        @Parameters(
+                index = "1",
+                paramLabel = "on|off",
+                completionCandidates = Candidates.Switch.class,
+                description = "Isolate, or let it back in.")
+        private String switched = "";
+
+        @Override
+        protected void check() {
+            if (!switched.equals("on") && !switched.equals("off")) {
+                throw new ParameterException(spec().commandLine(), "write on or off, not '" + switched + "'");
+            }
+        }
+
+        @Override
+        int act(final BlockingOperator operator) {
+            final boolean on = switched.equals("on");
+            return tell(
+                    operator.command(() -> operator.client().isolate(chunk(), on)),
+                    "chunk " + chunk() + (on ? " is isolated: it gets nothing new" : " is no longer isolated"),
+                    "chunk",
+                    chunk());
+        }
+    }
+
+    /** Lost by hand. */
+    @Command(name = "declare-lost", description = "Declare a silent chunk lost: its segments count as missing.")
+    static final class DeclareLost extends OneChunk {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        int act(final BlockingOperator operator) {
+            confirmation.require("Declare " + label() + " lost, so that all its segments count as missing?");
+            return tell(
+                    operator.command(() -> operator.client().declareLost(chunk())),
+                    "chunk " + chunk() + " is lost",
+                    "chunk",
+                    chunk());
+        }
+    }
+}

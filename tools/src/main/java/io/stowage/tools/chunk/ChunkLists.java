@@ -1,0 +1,209 @@
+package io.stowage.tools.chunk;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.PeerRow;
+import io.stowage.client.blocking.SilentChunk;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.SilenceHold;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Rows;
+import io.stowage.common.status.Usage;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.ListOptions;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.connect.ListCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.TableCommand;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Looking at chunks. */
+public final class ChunkLists {
+    private static final String NONE =
+            "no chunks yet; start 'stowage agent' on the storage nodes, or 'stowage up' here";
+
+    private ChunkLists() {}
+
+    public static Listing<ChunkRow> listing(
+            final List<ChunkRow> rows, final Fleet fleet, final ChunkLoads loads, final BlockingOperator operator) {
+        final long nowMs = operator.status().timeMs();
+        final Map<Integer, SilentChunk> silent = rows.stream().anyMatch(row -> row.health() == Health.DISCONNECTED)
+                ? operator.silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
+                : Map.of();
+        final List<Column<ChunkRow>> columns = new ArrayList<>(List.of(
+                Column.figure("CHUNK", ChunkRow::chunk),
+                PlaceColumns.node(fleet, ChunkRow::node),
+                Column.<ChunkRow>word("ADDRESS", row -> Text.address(row.ip(), row.port()))
+                        .minor(2),
+                PlaceColumns.pool(fleet, ChunkRow::pool).minor(1),
+                Column.word("STATE", Usage::state),
+                Column.ago("HEARD", ChunkRow::lastKeepAliveMs, nowMs).minor(3),
+                Column.size("CAPACITY", ChunkRow::capacityBytes),
+                Column.size("ALLOCATED", ChunkRow::capacityAllocated),
+                Column.share("FULL", ChunkRow::capacityAllocated, ChunkRow::capacityBytes),
+                Column.difference("VS MEAN", loads::fromMeanPpm).minor(1),
+                Column.count("SEGMENTS", loads::segments).minor(1)));
+        if (rows.stream().anyMatch(row -> row.performanceBytes() > 0)) {
+            columns.add(Column.size("PERFORMANCE", ChunkRow::performanceBytes).minor(4));
+            columns.add(Column.size("PERFORMANCE ALLOCATED", ChunkRow::performanceAllocated)
+                    .minor(5));
+        }
+        if (!silent.isEmpty()) {
+            columns.add(Column.word("TAKEN FOR LOST", row -> lost(silent.get(row.chunk()), nowMs)));
+        }
+        columns.addAll(PlaceColumns.domains(fleet, ChunkRow::node));
+        // The server has them in the order in which they came back.
+        final List<ChunkRow> byId =
+                rows.stream().sorted(Comparator.comparingInt(ChunkRow::chunk)).toList();
+        return new Listing<>(byId, row -> json(row, silent.get(row.chunk()), fleet, loads), columns, NONE);
+    }
+
+    private static Map<String, @Nullable Object> json(
+            final ChunkRow row, final @Nullable SilentChunk silent, final Fleet fleet, final ChunkLoads loads) {
+        final Map<String, @Nullable Object> json = Rows.chunk(row, silent);
+        json.put("nodeName", fleet.nodeName(row.node()));
+        json.put("poolName", fleet.poolName(row.pool()));
+        json.put("segments", loads.segments(row));
+        loads.fromMeanPpm(row).ifPresent(ppm -> json.put("fromMeanPpm", ppm));
+        return json;
+    }
+
+    /** When, and what else would have to happen first. */
+    private static String lost(final @Nullable SilentChunk silent, final long nowMs) {
+        if (silent == null || silent.hold() == SilenceHold.NULL_VAL) {
+            return "";
+        }
+        final String when = silent.lostAtMs() == 0 ? "when told" : "in " + Text.duration(silent.lostAtMs() - nowMs);
+        return switch (silent.hold()) {
+            case MASS_FAILURE -> when + ", many are silent";
+            case MAINTENANCE -> when + ", in maintenance";
+            default -> when;
+        };
+    }
+
+    private static Listing<SpaceRow> space(final List<SpaceRow> rows, final Fleet fleet) {
+        final List<Column<SpaceRow>> columns = new ArrayList<>(List.of(
+                Column.figure("CHUNK", SpaceRow::chunk),
+                PlaceColumns.<SpaceRow>node(fleet, row -> fleet.nodeOf(row.chunk()))
+                        .minor(5),
+                PlaceColumns.<SpaceRow>pool(fleet, row -> fleet.poolOf(row.chunk()))
+                        .minor(6),
+                Column.word("TIER", SpaceRow::tier),
+                Column.size("CAPACITY", SpaceRow::capacity),
+                Column.size("ALLOCATED", SpaceRow::allocated),
+                Column.size("FREE", SpaceRow::free),
+                Column.share("FULL", SpaceRow::allocated, SpaceRow::capacity).minor(4),
+                Column.size("THICK", SpaceRow::thick).minor(1),
+                Column.size("THICK PENDING", SpaceRow::thickPending).minor(2),
+                Column.size("THICK RX", SpaceRow::thickRx).minor(3),
+                Column.size("THIN USED", SpaceRow::thinUsed).minor(1),
+                Column.<SpaceRow>size("THIN NEW", row -> row.thinNewFresh() + row.thinNewAging())
+                        .minor(2),
+                Column.size("THIN PENDING", SpaceRow::thinPending).minor(2),
+                Column.size("THIN RX", SpaceRow::thinRx).minor(3),
+                Column.size("THIN NOMINAL", SpaceRow::thinNominal).minor(3)));
+        columns.addAll(PlaceColumns.domains(fleet, row -> fleet.nodeOf(row.chunk())));
+        return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has kept alive");
+    }
+
+    /** All chunks. */
+    @Command(
+            name = "list",
+            description =
+                    "List all chunks, with their segments, how far each is from the mean fill of its pool, and a total.")
+    static final class ListChunks extends ListCommand {
+        @Mixin
+        private ListOptions chosen = new ListOptions();
+
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            final Fleet fleet = Fleet.of(operator);
+            final ChunkLoads loads = new ChunkLoads(fleet.chunks(), operator.space());
+            final Listing<ChunkRow> shown = chosen.apply(listing(fleet.chunks(), fleet, loads, operator));
+            return shown.rows().isEmpty()
+                    ? shown
+                    : Page.of(shown.json(), look -> shown.text(look) + "\ntotal: " + loads.total(shown.rows()));
+        }
+    }
+
+    /** Space by term. */
+    @Command(name = "space", description = "Show the space of all chunks, or of one, by term.")
+    static final class Space extends TableCommand {
+        @Parameters(arity = "0..1", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT; all if left out.")
+        private Named chunk = Named.NONE;
+
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            return space(operator.space(chunk.chunk(operator)), Fleet.of(operator));
+        }
+    }
+
+    /** One chunk: state, space and what its removal would take. */
+    @Command(name = "show", description = "Show one chunk: state, space by term, what its removal would take.")
+    static final class Show extends ListCommand {
+        @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
+        private Named named = Named.NONE;
+
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            final Fleet fleet = Fleet.of(operator);
+            final int chunk = named.chunk(operator);
+            final ChunkRow found = FleetSearch.chunk(fleet, chunk);
+            final List<SpaceRow> spaceRows = operator.space(chunk);
+            final Removal removal = Removal.of(operator, chunk);
+            final ChunkLoads loads = new ChunkLoads(fleet.chunks(), spaceRows);
+            final Map<String, @Nullable Object> json = json(found, null, fleet, loads);
+            json.put("space", spaceRows.stream().map(Rows::space).toList());
+            json.put("removal", removal.json());
+            final DiskLines health = DiskLines.of(operator, fleet, each -> each == chunk);
+            json.put("diskHealth", health.json());
+            final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
+            return Page.of(
+                    json,
+                    look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nRemoval: "
+                            + removal.text() + health.text());
+        }
+    }
+
+    /** Whom a node probes, and what came of it. */
+    @Command(name = "peers", description = "Show the nodes that the node of a chunk probes, and which paths are poor.")
+    static final class Peers extends TableCommand {
+        @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
+        private Named named = Named.NONE;
+
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            return new Listing<>(
+                    operator.peers(named.chunk(operator)),
+                    Rows::peer,
+                    List.of(
+                            Column.figure("CHUNK", PeerRow::chunk),
+                            Column.word("ADDRESS", row -> Text.address(row.ip(), row.port())),
+                            Column.word("PATH", Peers::path)),
+                    "nobody to probe yet: 'stowage agent' runs on no other node, or has just begun");
+        }
+
+        private static String path(final PeerRow row) {
+            if (row.isComplained() && row.complains()) {
+                return "poor both ways";
+            }
+            if (row.isComplained()) {
+                return "poor from here";
+            }
+            return row.complains() ? "poor from there" : "good";
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.stowage.tools.chunk;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.DiskRow;
+import io.stowage.codecs.Ailment;
+import io.stowage.common.text.Json;
+import io.stowage.server.health.DiskWords;
+import io.stowage.server.health.Fleet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The health of some chunks' disks, at the end of a page. Chunks that tell nothing of theirs are left out. */
+public record DiskLines(List<DiskRow> disks, Fleet fleet) {
+    public static DiskLines of(final BlockingOperator operator, final Fleet fleet, final IntPredicate isShown) {
+        return new DiskLines(
+                operator.disks(false).stream()
+                        .filter(disk -> isShown.test(disk.chunk()))
+                        .toList(),
+                fleet);
+    }
+
+    /** Begins with an empty line; empty where nothing is told. */
+    public String text() {
+        return disks.isEmpty() ? "" : disks.stream().map(this::text).collect(Collectors.joining("\n", "\n\n", ""));
+    }
+
+    private String text(final DiskRow disk) {
+        return "chunk " + disk.chunk() + ", " + DiskWords.of(disk, fleet)
+                + (disk.ailment() == Ailment.NONE ? "" : "\n  do: " + DiskWords.advice(disk, fleet));
+    }
+
+    public List<Map<String, @Nullable Object>> json() {
+        return disks.stream()
+                .map(disk -> Json.object(
+                        "chunk", disk.chunk(),
+                        "name", disk.name(),
+                        "score", disk.score(),
+                        "deservedScore", disk.deservedScore(),
+                        "ailment", disk.ailment(),
+                        "latencyMicros", disk.latencyMicros(),
+                        "peersLatencyMicros", disk.peersLatencyMicros(),
+                        "warnings", disk.warnings(),
+                        "sparePercent", disk.sparePercent(),
+                        "wearPercent", disk.wearPercent(),
+                        "mediaErrors", disk.mediaErrors(),
+                        "kelvin", disk.kelvin(),
+                        "linkMegabits", disk.linkMegabits(),
+                        "linkBestMegabits", disk.linkBestMegabits(),
+                        "text", DiskWords.of(disk, fleet)))
+                .toList();
+    }
+}

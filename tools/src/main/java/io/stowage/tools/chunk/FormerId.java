@@ -1,0 +1,86 @@
+package io.stowage.tools.chunk;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.Created;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.RulesLevel;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Registers a chunk under the id that it had, or changes nothing. */
+final class FormerId {
+    private final BlockingOperator operator;
+    private final int id;
+    private final List<ChunkRow> chunks;
+    private final @Nullable ChunkRow other;
+
+    FormerId(final BlockingOperator operator, final int id, final String ip, final int port) {
+        this.operator = operator;
+        this.id = id;
+        chunks = operator.chunks();
+        other = chunks.stream()
+                .filter(row -> row.chunk() != id && row.port() == port)
+                .filter(row -> IpAddresses.parse(row.ip()).equals(IpAddresses.parse(ip)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The chunk that had the address before; 0: none. */
+    int displaced() {
+        return other == null ? 0 : other.chunk();
+    }
+
+    Created register(final Supplier<Created> registration) {
+        if (other != null) {
+            requireEmpty(other.chunk());
+        }
+        final Set<Integer> nodes = operator.nodes().stream().map(NodeRow::node).collect(Collectors.toSet());
+        final Created created = registration.get();
+        if (!created.outcome().isOk() || created.id() == id) {
+            return created;
+        }
+        if (isKnown(created.id())) {
+            throw new ToolException("that is the address of chunk " + created.id()
+                    + ", and nothing was changed; remove that chunk first, or name a free port");
+        }
+        // Older rules do not refuse an id that they cannot give: they give another one.
+        takeBack(created.id(), nodes);
+        throw new ToolException("nothing was registered: below level " + RulesLevel.V0_3 + " of the rules "
+                + (isKnown(id)
+                        ? "chunk " + id + " keeps its address"
+                        : "a chunk gets its former id only after 'serve --afresh'")
+                + "; 'stowage status' says what holds the level");
+    }
+
+    private boolean isKnown(final int chunk) {
+        return chunks.stream().anyMatch(row -> row.chunk() == chunk);
+    }
+
+    /** A slip of the hand must not take the address from a chunk whose data is read there. */
+    private void requireEmpty(final int chunk) {
+        final Removal held = Removal.of(operator, chunk);
+        if (held.segments() > 0 || held.pendingBytes() > 0) {
+            throw new ToolException("that is the address of chunk " + chunk
+                    + ", which holds data, and nothing was changed; name a free port");
+        }
+    }
+
+    private void takeBack(final int chunk, final Set<Integer> nodesBefore) {
+        final boolean isNodeNew =
+                operator.chunks().stream().anyMatch(row -> row.chunk() == chunk && !nodesBefore.contains(row.node()));
+        final boolean isGone =
+                operator.command(() -> operator.client().removeChunk(chunk)).isOk()
+                        && operator.command(() -> operator.client().completeRemoval(chunk, isNodeNew))
+                                .isOk();
+        if (!isGone) {
+            throw new ToolException("the server made chunk " + chunk + " in place of " + id
+                    + ", and keeps it; remove it: stowage chunk remove " + chunk);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code stowage chunk}. */
+@NullMarked
+package io.stowage.tools.chunk;
+
+import org.jspecify.annotations.NullMarked;

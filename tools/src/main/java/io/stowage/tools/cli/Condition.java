@@ -1,0 +1,106 @@
+package io.stowage.tools.cli;
+
+import io.stowage.common.text.Quantity;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a row must have in a column.
+ *
+ * @param column as a person called it.
+ * @param sign   of {@code = != < <= > >=}.
+ * @param wanted as a person wrote it.
+ */
+record Condition(String column, String sign, String wanted) {
+    private static final Pattern FORM = Pattern.compile("\\s*([^=!<>]+?)\\s*(!=|<=|>=|=|<|>)\\s*(.*?)\\s*");
+
+    private static final Map<Quantity, Long> USUAL =
+            Map.of(Quantity.SHARE, 500_000L, Quantity.SIZE, 1L << 40, Quantity.TIME, TimeUnit.MINUTES.toNanos(1));
+
+    /**
+     * Reads one.
+     *
+     * @throws IllegalArgumentException if it is none; the message says how to write one.
+     */
+    static Condition read(final String text) {
+        final Matcher form = FORM.matcher(text);
+        if (!form.matches() || form.group(3).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is no condition; write it like STATE=LOST or 'FULL>80%'");
+        }
+        return new Condition(form.group(1), form.group(2), form.group(3));
+    }
+
+    /**
+     * Prepares the look at many rows.
+     *
+     * @throws IllegalArgumentException where the column has other values.
+     */
+    <T> Predicate<T> on(final Column<T> in) {
+        final Quantity quantity = in.quantity();
+        final boolean isEquality = sign.equals("=") || sign.equals("!=");
+        if (quantity != null) {
+            final long value = read(quantity);
+            return row ->
+                    in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));
+        }
+        if (isEquality) {
+            final List<Pattern> patterns =
+                    Stream.of(wanted.split(",", -1)).map(Condition::pattern).toList();
+            return row -> sign.equals("=") == isNamed(in, row, patterns);
+        }
+        if (!in.isFigure()) {
+            throw new IllegalArgumentException(
+                    "'" + in.title() + "' has words; write '" + in.title() + '=' + wanted + "'");
+        }
+        final long value = read(Quantity.COUNT);
+        return row -> in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));
+    }
+
+    /** A figure without a unit that can hardly be meant is refused: 80 is no 80 %, and a list would hold everything. */
+    private long read(final Quantity quantity) {
+        try {
+            final long value = quantity.read(wanted);
+            final String likelier = quantity.likelier(wanted, USUAL.getOrDefault(quantity, 0L));
+            if (!likelier.isEmpty()) {
+                throw new IllegalArgumentException("it has no unit; write " + likelier);
+            }
+            return value;
+        } catch (final IllegalArgumentException notOne) {
+            throw new IllegalArgumentException("'" + wanted + "' cannot be used: " + notOne.getMessage(), notOne);
+        }
+    }
+
+    private boolean holds(final int order) {
+        return switch (sign) {
+            case "=" -> order == 0;
+            case "!=" -> order != 0;
+            case "<" -> order < 0;
+            case "<=" -> order <= 0;
+            case ">" -> order > 0;
+            default -> order >= 0;
+        };
+    }
+
+    /** The whole cell, one of its words, or another name of it. */
+    private static <T> boolean isNamed(final Column<T> in, final T row, final List<Pattern> patterns) {
+        final String cell = String.valueOf(in.value().apply(row));
+        return Stream.of(Stream.of(cell), Stream.of(cell.split(" ", -1)), in.names().apply(row).stream())
+                .flatMap(names -> names)
+                .anyMatch(name -> patterns.stream()
+                        .anyMatch(pattern -> pattern.matcher(name).matches()));
+    }
+
+    /** Stars stand for anything. */
+    private static Pattern pattern(final String wanted) {
+        return Pattern.compile(
+                Stream.of(wanted.strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
+                Pattern.CASE_INSENSITIVE);
+    }
+}

@@ -1,0 +1,63 @@
+package io.stowage.tools.cli;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where logs go: commands log nothing, servers to standard error, {@code up} to a file beside its live view. Made known to Logback
+ * as a service, so that no configuration file is read at each start of a short command.
+ */
+public final class Logs extends ContextAwareBase implements Configurator {
+    private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{0} - %msg%n%ex{short}";
+
+    /** Made by Logback. */
+    public Logs() {}
+
+    @Override
+    public ExecutionStatus configure(final LoggerContext context) {
+        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** Informs people and service managers: standard error. */
+    public static void toStandardError() {
+        final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        console.setTarget("System.err");
+        start(console);
+    }
+
+    /** Leaves the screen to a live view. */
+    public static void toFile(final Path file) {
+        final FileAppender<ILoggingEvent> appender = new FileAppender<>();
+        appender.setFile(file.toString());
+        start(appender);
+    }
+
+    private static void start(final OutputStreamAppender<ILoggingEvent> appender) {
+        final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        encoder.setContext(context);
+        encoder.setPattern(PATTERN);
+        encoder.start();
+        appender.setContext(context);
+        appender.setEncoder(encoder);
+        appender.start();
+        final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.detachAndStopAllAppenders();
+        root.addAppender(appender);
+        root.setLevel(Level.WARN);
+        context.getLogger("io.stowage").setLevel(Level.INFO);
+        // Netty warns of each client that breaks off; the door sums them up.
+        context.getLogger("io.netty").setLevel(Level.ERROR);
+    }
+}

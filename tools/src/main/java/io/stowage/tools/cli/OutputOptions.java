@@ -1,0 +1,89 @@
+package io.stowage.tools.cli;
+
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** How a listing is shown: once or again and again, for people or for programs. A mixin. */
+public final class OutputOptions {
+    private static final double WATCH_MIN_SECONDS = 0.1;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(names = "--json", description = "JSON for programs: exact bytes, times in milliseconds since 1970.")
+    private boolean json;
+
+    @Option(
+            names = {"-w", "--watch"},
+            arity = "0..1",
+            fallbackValue = "2",
+            paramLabel = "SECONDS",
+            description = "Show it again every 2 seconds, or as often as told, until interrupted.")
+    private double watchSeconds;
+
+    @Option(names = "--wide", description = "Show all columns, however narrow the screen is.")
+    private boolean wide;
+
+    /** Made by picocli. */
+    public OutputOptions() {}
+
+    /** Whether a program reads it: true with {@code --json}. */
+    public boolean isJson() {
+        return json;
+    }
+
+    /** Shows it again and again on a screen, unless another time was told. */
+    public void live(final double seconds) {
+        if (watchSeconds == 0 && !json && Invocation.of(spec).terminal().isScreen()) {
+            watchSeconds = seconds;
+        }
+    }
+
+    /**
+     * Shows a page, again and again if that is wanted.
+     *
+     * @param between called often between two times, to keep a session alive.
+     */
+    public void show(final Supplier<Page> page, final Runnable between) {
+        if (watchSeconds != 0 && watchSeconds < WATCH_MIN_SECONDS) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--watch takes at least " + WATCH_MIN_SECONDS + " seconds, not " + watchSeconds);
+        }
+        do {
+            showOnce(page.get());
+        } while (watchSeconds > 0 && pause(between));
+    }
+
+    /** Shows one page; where pages are watched, in place of the one before. */
+    public void showOnce(final Page page) {
+        final Terminal terminal = Invocation.of(spec).terminal();
+        final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();
+        if (watchSeconds > 0) {
+            terminal.clear();
+        }
+        terminal.line(json ? watchSeconds > 0 ? Json.line(page.json()) : Json.page(page.json()) : page.text(look));
+        terminal.flush();
+    }
+
+    private boolean pause(final Runnable between) {
+        final long deadlineNs = System.nanoTime() + (long) (watchSeconds * TimeUnit.SECONDS.toNanos(1));
+        while (System.nanoTime() - deadlineNs < 0) {
+            between.run();
+            try {
+                TimeUnit.MILLISECONDS.sleep(20);
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,26 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.tools.cli.Group;
+import picocli.CommandLine.Command;
+
+/** The members of a cluster. */
+@Command(
+        name = "cluster",
+        description =
+                "Members of a cluster: up, status, members, leader, snapshot, transfer-leader, backup, restore, replace-member, adopt.",
+        subcommands = {
+            ClusterUp.class,
+            ClusterStatus.class,
+            ClusterMembers.class,
+            ClusterLeader.class,
+            ClusterSnapshot.class,
+            ClusterTransferLeader.class,
+            ClusterBackupCommand.class,
+            ClusterRestore.class,
+            ClusterReplaceMember.class,
+            ClusterAdopt.class
+        })
+public final class ClusterCommand extends Group {
+    /** Made by picocli. */
+    public ClusterCommand() {}
+}

@@ -1,0 +1,99 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.common.text.Json;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Makes a server, or the members of a cluster, of a backup. */
+@Command(
+        name = "restore",
+        description = {
+            "Make the data directory of one server, or those of all members, from a backup.",
+            "The backup is only read, and can be restored again. What happened since it was made is not in it."
+        },
+        footer = {
+            "",
+            "Before: stop the server, or all members. Nothing is replaced: name a new folder, or move the old one away.",
+            "One server:  stowage cluster restore --from BACKUP --secrets FILE --dir NEW",
+            "Members:     the same with --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
+        })
+final class ClusterRestore implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--from",
+            paramLabel = "BACKUP",
+            required = true,
+            description = "Folder of 'cluster backup', or a copy of the data directory of a server or of a member.")
+    private Path from = Path.of("");
+
+    @Option(
+            names = {"-d", "--dir"},
+            paramLabel = "DIR",
+            required = true,
+            description = "Folder for the new data directories; that of the server itself where no members are named.")
+    private Path to = Path.of("");
+
+    @Option(
+            names = "--members",
+            paramLabel = "LIST",
+            description =
+                    "All members to come, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: one server that stands alone.")
+    private @Nullable String members;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration that the state was written with. Default: the one in the backup.")
+    private @Nullable Path configuration;
+
+    @Option(
+            names = "--secrets",
+            paramLabel = "FILE",
+            description =
+                    "Secrets of the old server or of a member. Default: 'secrets' in the backup; else new ones are made.")
+    private @Nullable Path secrets;
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    ClusterRestore() {}
+
+    @Override
+    public void run() {
+        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parse(members);
+        final Adoption adoption = new Adoption(
+                Adoption.Source.BACKUP,
+                from,
+                to,
+                endpoints,
+                configuration,
+                secrets,
+                Invocation.of(spec).overrides());
+        final Adoption.Adopted restored = adoption.run();
+        final boolean hasNewSecrets = adoption.knownSecrets() == null;
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (json) {
+            final Map<String, @Nullable Object> page = restored.json();
+            page.put("newSecrets", hasNewSecrets);
+            terminal.line(Json.line(page));
+            return;
+        }
+        restored.lines(endpoints != null).forEach(terminal::line);
+        if (hasNewSecrets) {
+            terminal.line("The secrets are new: hand them out to all clients, or restore again with --secrets FILE.");
+        }
+        terminal.line("Never start the old server or members again: both would promise the same space.");
+        terminal.line(
+                "Repeat what was changed of settings, pools and nodes since the backup, and look at 'stowage health'.");
+    }
+}

@@ -1,0 +1,164 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.common.text.ToolException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A member in a Java virtual machine of its own, with the options of this one; what it says goes into a file in its directory. */
+final class MemberProcess implements AutoCloseable {
+    private static final String MAIN_CLASS = "io.stowage.tools.Stowage";
+
+    /** Where a member's words go, in its data directory. */
+    static final String LOG = "member.log";
+
+    private static final long STOP_LIMIT_SECONDS = 30;
+
+    /** A member that lived no longer has likely a fault that another start does not heal. */
+    private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private static final long RESTART_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MOST_DOUBLINGS = 5;
+
+    /** So much of the end of what a member said is looked through. */
+    private static final int LAST_BYTES = 16 << 10;
+
+    private static final String ERROR = "stowage: ";
+
+    private final int member;
+    private final Process process;
+    private final Path log;
+    private final int earlyDeaths;
+    private final long startedNs = System.nanoTime();
+    private final long logStart;
+    private boolean isDeathSeen;
+    private long deathNs;
+
+    private MemberProcess(
+            final int member, final Process process, final Path log, final long logStart, final int earlyDeaths) {
+        this.member = member;
+        this.process = process;
+        this.log = log;
+        this.logStart = logStart;
+        this.earlyDeaths = earlyDeaths;
+    }
+
+    static MemberProcess start(final int member, final Path directory, final Map<String, String> overrides) {
+        return start(member, directory, overrides, 0);
+    }
+
+    /** Starts it again. */
+    MemberProcess again(final Path directory, final Map<String, String> overrides) {
+        return start(member, directory, overrides, diedEarly() ? earlyDeaths + 1 : 0);
+    }
+
+    /** To be called where it is dead; true the first time. From then on its life and the wait for the next one are counted. */
+    boolean seeDeath() {
+        final boolean isFirst = !isDeathSeen;
+        if (isFirst) {
+            isDeathSeen = true;
+            deathNs = System.nanoTime();
+        }
+        return isFirst;
+    }
+
+    /** Whether it is time to start it again: each time twice as late where it hardly lived, up to half a minute. */
+    boolean isDueAgain() {
+        final long delayNs = RESTART_DELAY_NS << (diedEarly() ? Math.min(earlyDeaths, MOST_DOUBLINGS) : 0);
+        return isDeathSeen && System.nanoTime() - deathNs >= delayNs;
+    }
+
+    private boolean diedEarly() {
+        return deathNs - startedNs < EARLY_NS;
+    }
+
+    /** The last error that this process told of; empty where it told of none. */
+    String lastWords() {
+        try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
+            final ByteBuffer end = ByteBuffer.allocate(LAST_BYTES);
+            file.read(end, Math.max(logStart, file.size() - LAST_BYTES));
+            return new String(end.array(), 0, end.position(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(ERROR))
+                    .reduce((_, last) -> last)
+                    .map(line -> line.substring(ERROR.length()))
+                    .orElse("");
+        } catch (final IOException e) {
+            return "";
+        }
+    }
+
+    private static MemberProcess start(
+            final int member, final Path directory, final Map<String, String> overrides, final int earlyDeaths) {
+        final List<String> command = new ArrayList<>();
+        command.add(ProcessHandle.current()
+                .info()
+                .command()
+                .orElseGet(() ->
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+        command.addAll(List.of("serve", "--dir", directory.toString()));
+        overrides.forEach((key, value) -> command.addAll(List.of("-D", key + '=' + value)));
+        final Path log = directory.resolve(LOG);
+        try {
+            final long logStart = Files.exists(log) ? Files.size(log) : 0;
+            return new MemberProcess(
+                    member,
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                            .start(),
+                    log,
+                    logStart,
+                    earlyDeaths);
+        } catch (final IOException e) {
+            throw new ToolException("member " + member + " cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    int member() {
+        return member;
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Status with which it ended. */
+    int exitStatus() {
+        return process.exitValue();
+    }
+
+    /** Asks it to end, without waiting. */
+    void terminate() {
+        process.toHandle().destroy();
+    }
+
+    /** Ends it, in order if it does so in time. */
+    @Override
+    public void close() {
+        terminate();
+        try {
+            if (!process.waitFor(STOP_LIMIT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (final InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

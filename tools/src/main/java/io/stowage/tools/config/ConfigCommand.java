@@ -1,0 +1,109 @@
+package io.stowage.tools.config;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.text.ToolException;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.settings.ClusterSetting;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Configuration: what the cluster must agree on, and what this machine's programs are told. */
+@Command(
+        name = "config",
+        description = "Configuration: show, describe, set, reset.",
+        subcommands = {ShowConfig.class, DescribeConfig.class, ConfigCommand.SetKey.class, ConfigCommand.Reset.class})
+public final class ConfigCommand extends Group {
+    /** Made by picocli. */
+    public ConfigCommand() {}
+
+    /** A command on a setting of the cluster. */
+    abstract static class OneKey extends ActionCommand {
+        @Parameters(
+                index = "0",
+                paramLabel = "KEY",
+                completionCandidates = ConfigKeys.OfCluster.class,
+                description = "Key, as 'config show' lists it.")
+        private String name = "";
+
+        private ConfigKey key = ConfigKey.NULL_VAL;
+
+        final ConfigKey key() {
+            return key;
+        }
+
+        @Override
+        protected void check() {
+            if (ConfigKeys.ofFile(name).isPresent()) {
+                throw wrong("'" + name
+                        + "' is a key of the configuration file, where it is changed; 'stowage config describe " + name
+                        + "' tells where it is set now");
+            }
+            key = ConfigKeys.ofCluster(name)
+                    .orElseThrow(() -> wrong(ConfigKeys.unknown(name).getMessage()));
+        }
+
+        final ParameterException wrong(final @Nullable String message) {
+            return new ParameterException(spec().commandLine(), String.valueOf(message));
+        }
+    }
+
+    /** Takes a change back. */
+    @Command(name = "reset", description = "Give a setting of the whole cluster its default again.")
+    static final class Reset extends OneKey {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final long value = ConfigKeys.setting(key()).defaultValue();
+            return tell(
+                    operator.configure(key(), value),
+                    key() + " is " + ClusterSetting.text(key(), value) + " again",
+                    "key",
+                    key(),
+                    "value",
+                    value);
+        }
+    }
+
+    /** Changes a key. */
+    @Command(name = "set", description = "Change what the whole cluster agrees on.")
+    static final class SetKey extends OneKey {
+        @Parameters(
+                index = "1",
+                paramLabel = "VALUE",
+                completionCandidates = ConfigKeys.Values.class,
+                description =
+                        "Value: a number, a size as in 256MiB, a share as in 5%%, a time as in 15s, or a name as in NODE.")
+        private String text = "";
+
+        private long value;
+
+        @Override
+        protected void check() {
+            super.check();
+            try {
+                value = ClusterSetting.value(key(), text);
+            } catch (final IllegalArgumentException notAValue) {
+                throw wrong(notAValue.getMessage());
+            }
+        }
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final ConfigKey key = key();
+            final Outcome outcome = operator.configure(key, value);
+            final String likelier = ClusterSetting.likelier(key, text);
+            if (!outcome.isOk() && !likelier.isEmpty()) {
+                throw new ToolException(outcome.text() + "; write '" + likelier + "' if that is meant");
+            }
+            final int status =
+                    tell(outcome, key + " is " + ClusterSetting.text(key, value), "key", key, "value", value);
+            SettingDoubts.of(key, text, value, operator)
+                    .forEach(doubt -> terminal().error("warning: " + doubt));
+            return status;
+        }
+    }
+}

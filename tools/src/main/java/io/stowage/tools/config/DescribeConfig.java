@@ -1,0 +1,159 @@
+package io.stowage.tools.config;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.Setting;
+import io.stowage.server.config.Key;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.settings.ClusterSetting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** All about one key, whether the cluster agrees on it or a file holds it. */
+@Command(
+        name = "describe",
+        description = {
+            "Tell what a key means, how its value is written, its default, and what it is now and why.",
+            "Takes settings of the cluster, as in HIGH_WATER_PPM, and keys of the configuration file, as in server.endpoint."
+        })
+final class DescribeConfig implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "KEY",
+            completionCandidates = ConfigKeys.All.class,
+            description = "Key, as 'config show' or 'config show --effective' lists it.")
+    private String name = "";
+
+    @Mixin
+    private ConnectOptions connect = new ConnectOptions();
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    @Override
+    public void run() {
+        final Optional<ConfigKey> ofCluster = ConfigKeys.ofCluster(name);
+        final Optional<Key> ofFile = ConfigKeys.ofFile(name);
+        if (ofCluster.isPresent()) {
+            describe(ofCluster.get());
+        } else if (ofFile.isPresent()) {
+            describe(ofFile.get());
+        } else {
+            throw new ParameterException(
+                    spec.commandLine(), ConfigKeys.unknown(name).getMessage());
+        }
+    }
+
+    private void describe(final ConfigKey key) {
+        final Setting setting = ConfigKeys.setting(key);
+        String why = "";
+        @Nullable Long value = null;
+        try {
+            value = ask(key);
+        } catch (final ToolException | StowageException unreachable) {
+            why = String.valueOf(unreachable.getMessage());
+        }
+        final String now = value == null
+                ? "not known: " + why
+                : ClusterSetting.text(key, value) + (value == setting.defaultValue() ? " (the default)" : " (changed)");
+        show(
+                Json.object(
+                        "key", key,
+                        "of", "cluster",
+                        "meaning", ConfigKeys.meaning(key),
+                        "form", ClusterSetting.form(key),
+                        "value", value,
+                        "default", setting.defaultValue(),
+                        "minimum", setting.minimum(),
+                        "maximum", setting.maximum()),
+                List.of(
+                        key + ", a setting of the whole cluster",
+                        "meaning   " + ConfigKeys.meaning(key),
+                        "value     " + now,
+                        "default   " + ClusterSetting.text(key, setting.defaultValue()),
+                        "range     " + ClusterSetting.text(key, setting.minimum()) + " to "
+                                + ClusterSetting.text(key, setting.maximum()),
+                        "written   " + ClusterSetting.form(key),
+                        "change    stowage config set " + key + " VALUE",
+                        "back      stowage config reset " + key));
+    }
+
+    /** Null: a server that does not know it yet. */
+    private @Nullable Long ask(final ConfigKey key) {
+        try (ServerConnection connection = connect.open();
+                BlockingOperator operator = connect.operator(connection)) {
+            return operator.config().stream()
+                    .filter(row -> row.key() == key)
+                    .map(ConfigRow::value)
+                    .findFirst()
+                    .orElseThrow(() -> new ToolException("this server has no such setting"));
+        }
+    }
+
+    private void describe(final Key key) {
+        final Settings settings = Settings.load(
+                connect.directory().configurationFile(connect.directory().ofServerOrMember()),
+                Invocation.of(spec).overrides());
+        final String value = settings.text(key);
+        final String unset = key.defaultText().isEmpty() ? "empty" : key.defaultText();
+        final List<String> lines = new ArrayList<>(List.of(
+                key.path() + ", a key of the configuration file",
+                "meaning   " + key.meaning(),
+                "value     " + (value.isEmpty() ? "empty" : value) + " (" + settings.source(key) + ')',
+                "default   " + unset,
+                "written   " + form(key),
+                "change    " + key.path() + " = ... in stowage.conf, " + key.variable() + " in the environment, or -D "
+                        + key.path() + "=..."));
+        if (settings.isTold(key)) {
+            lines.add("back      take it out of there: " + settings.source(key));
+        }
+        show(
+                Json.object(
+                        "key", key.path(),
+                        "of", "file",
+                        "meaning", key.meaning(),
+                        "form", form(key),
+                        "value", value,
+                        "default", key.defaultText(),
+                        "source", settings.source(key),
+                        "variable", key.variable()),
+                lines);
+    }
+
+    private static String form(final Key key) {
+        return switch (key.kind()) {
+            case COUNT -> Quantity.COUNT.form();
+            case SIZE -> Quantity.SIZE.form();
+            case DURATION -> Quantity.TIME.form();
+            case TRUTH -> "true or false";
+            case LIST -> "texts, with commas between them";
+            case TEXT -> "a text";
+        };
+    }
+
+    private void show(final Map<String, @Nullable Object> object, final List<String> lines) {
+        final Terminal terminal = Invocation.of(spec).terminal();
+        terminal.line(json ? Json.line(object) : String.join("\n", lines));
+    }
+}

@@ -1,0 +1,195 @@
+package io.stowage.tools.config;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.chunk.ChunkSettings;
+import io.stowage.client.space.ExtentSettings;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.text.Text;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.tools.settings.ClusterSetting;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What speaks against a value of the cluster's configuration that is allowed, and can hardly be meant. */
+final class SettingDoubts {
+    private static final Pattern DECIMAL_SIZE = Pattern.compile("(.*[0-9]\\s*[kmgt])b\\s*", Pattern.CASE_INSENSITIVE);
+
+    private static final long ALL_PPM = 1_000_000;
+    private static final long HALF_PPM = ALL_PPM / 2;
+
+    /** With default settings: until a client notices that its leader is gone, finds the next one, and is heard there. */
+    private static final long LEADER_CHANGE_MS = 10_000;
+
+    /** Several heartbeats of an extent manager. */
+    private static final long SHORT_PERIOD_MS = 10_000;
+
+    private SettingDoubts() {}
+
+    /**
+     * Looks at a value that was just set.
+     *
+     * @param operator to ask for what the cluster holds.
+     * @return a clause for each doubt; none where there is nothing to say.
+     */
+    static List<String> of(final ConfigKey key, final String text, final long value, final BlockingOperator operator) {
+        final List<String> doubts = new ArrayList<>();
+        final String likelier = ClusterSetting.likelier(key, text);
+        if (!likelier.isEmpty()) {
+            doubts.add("'" + text + "' without a unit is " + ClusterSetting.text(key, value) + "; write '" + likelier
+                    + "' if that is meant");
+        }
+        switch (key) {
+            case RECOVER_DELAY_MS -> addSilence(doubts, operator);
+            case CHUNK_SESSION_TIMEOUT_MS -> {
+                addShortSession(
+                        doubts,
+                        key,
+                        value,
+                        ChunkSettings.DEFAULTS.keepAliveIntervalNs(),
+                        "keepalives",
+                        "chunks count as silent");
+                addSilence(doubts, operator);
+            }
+            case EM_SESSION_TIMEOUT_MS ->
+                addShortSession(
+                        doubts,
+                        key,
+                        value,
+                        ExtentSettings.HEARTBEAT_INTERVAL_DEFAULT_NS,
+                        "heartbeats",
+                        "extent managers stop their copies");
+            case COPY_DEADLINE_MS -> addShortDeadline(doubts, value, operator);
+            case EXTENT_BYTES -> {
+                addDecimal(doubts, text, value);
+                addCapacity(doubts, value, operator);
+            }
+            case THIN_BLOCK_BYTES -> addDecimal(doubts, text, value);
+            case REBUILD_HEADROOM_MAX_PPM -> addPrice(doubts, text, value);
+            case MASS_FAILURE_NODE_CHUNKS -> {
+                if (operator.rules().level() >= RulesLevel.V0_3) {
+                    doubts.add("this has no effect from level 3 of the rules on: one silent node is lost after "
+                            + "RECOVER_DELAY_MS, however many chunks it has");
+                }
+            }
+            case MOVE_SLOTS_PER_CHUNK, REPOSITION_LIMIT_PER_CHUNK -> addSlots(doubts, key, value, operator);
+            case BALANCE_START_PPM, BALANCE_END_PPM -> {
+                if (value >= HALF_PPM) {
+                    doubts.add(
+                            "this is how far a chunk may be off its target, not how full it may be: balance will hardly ever run");
+                }
+            }
+            case BALANCE_WAITS_FOR_RECOVERY -> {
+                if (value == 0) {
+                    doubts.add(
+                            "balance then competes with rebuilds for disks and network, and may move segments that it has to move again");
+                }
+            }
+            case BALANCE_PERIOD_MS -> {
+                if (value < SHORT_PERIOD_MS) {
+                    doubts.add(
+                            "each plan voids what extent managers have not moved of the last, and they may hardly have heard of it; "
+                                    + ClusterSetting.text(key, SHORT_PERIOD_MS) + " or more is safe");
+                }
+            }
+            default -> {}
+        }
+        return doubts;
+    }
+
+    private static void addSlots(
+            final List<String> doubts, final ConfigKey key, final long value, final BlockingOperator operator) {
+        final boolean isOfMoves = key == ConfigKey.MOVE_SLOTS_PER_CHUNK;
+        if (value == 0) {
+            doubts.add(
+                    isOfMoves
+                            ? "this stops drains too: no chunk that is being removed is emptied, and poor spread is not repaired; to keep drains running: stowage rebalance pause"
+                            : "this stops rebuilds and drains: no copy begins");
+        } else if (isOfMoves) {
+            operator.config().stream()
+                    .filter(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK && row.value() <= value)
+                    .forEach(row -> doubts.add("moves may take all " + Text.count(row.value(), "slot")
+                            + " of a chunk (REPOSITION_LIMIT_PER_CHUNK), and a rebuild then waits until one ends"));
+        }
+    }
+
+    private static void addShortSession(
+            final List<String> doubts,
+            final ConfigKey key,
+            final long valueMs,
+            final long intervalNs,
+            final String signs,
+            final String harm) {
+        final long intervalMs = TimeUnit.NANOSECONDS.toMillis(intervalNs);
+        final String advice = "; " + ClusterSetting.text(key, LEADER_CHANGE_MS) + " or more is safe";
+        if (valueMs <= intervalMs) {
+            doubts.add(harm + " though all is well: by default " + ClusterSetting.text(key, intervalMs)
+                    + " pass between two " + signs + ", and a change of leader takes longer" + advice);
+        } else if (valueMs < LEADER_CHANGE_MS) {
+            doubts.add("a change of leader may take longer, and then all " + harm + advice);
+        }
+    }
+
+    private static void addShortDeadline(
+            final List<String> doubts, final long valueMs, final BlockingOperator operator) {
+        final long takenMs = operator.steering().repositionMs();
+        if (valueMs <= takenMs) {
+            doubts.add("the slots of a dead extent manager go to others while its copies still run"
+                    + (takenMs == 0
+                            ? ""
+                            : ": they take " + ClusterSetting.text(ConfigKey.COPY_DEADLINE_MS, takenMs)
+                                    + " on average"));
+        }
+    }
+
+    private static void addSilence(final List<String> doubts, final BlockingOperator operator) {
+        final Map<ConfigKey, Long> config = new EnumMap<>(ConfigKey.class);
+        for (final ConfigRow row : operator.config()) {
+            config.put(row.key(), row.value());
+        }
+        final long lostMs = config.getOrDefault(ConfigKey.RECOVER_DELAY_MS, Long.MAX_VALUE);
+        final long silentMs = config.getOrDefault(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 0L);
+        if (lostMs <= silentMs) {
+            doubts.add("a chunk is LOST as soon as it is DISCONNECTED: RECOVER_DELAY_MS ("
+                    + ClusterSetting.text(ConfigKey.RECOVER_DELAY_MS, lostMs)
+                    + ") is meant to be longer than CHUNK_SESSION_TIMEOUT_MS ("
+                    + ClusterSetting.text(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, silentMs) + ")");
+        }
+    }
+
+    /** Whoever wants nothing to be left may write 0, and whoever thinks of the share that is filled 90 %. */
+    private static void addPrice(final List<String> doubts, final String text, final long value) {
+        if (value == 0 && text.chars().anyMatch(Character::isDigit)) {
+            doubts.add(
+                    "0 is AUTO, which leaves room; to leave none for rebuilds: stowage config set REBUILD_HEADROOM NONE");
+        } else if (value > HALF_PPM && value < ALL_PPM) {
+            doubts.add("this is the share that new data leaves free, not the one that it fills; write '"
+                    + ClusterSetting.text(ConfigKey.REBUILD_HEADROOM_MAX_PPM, ALL_PPM - value) + "' if that is meant");
+        }
+    }
+
+    private static void addDecimal(final List<String> doubts, final String text, final long value) {
+        final Matcher decimal = DECIMAL_SIZE.matcher(text);
+        if (decimal.matches()) {
+            doubts.add("'" + text + "' counts in steps of 1000 and is " + Text.bytes(value) + "; write '"
+                    + decimal.group(1) + "iB' if that is meant");
+        }
+    }
+
+    private static void addCapacity(final List<String> doubts, final long value, final BlockingOperator operator) {
+        final long largest = operator.chunks().stream()
+                .mapToLong(ChunkRow::capacityBytes)
+                .max()
+                .orElse(0);
+        if (largest > 0 && value >= largest) {
+            doubts.add("no chunk has room for an extent of " + Text.bytes(value) + ": the largest has "
+                    + Text.bytes(largest));
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.stowage.tools.config;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ConfigRow;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.status.Rows;
+import io.stowage.common.text.Json;
+import io.stowage.server.config.Key;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.ListOptions;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.settings.ClusterSetting;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What the cluster agrees on, or what this machine's programs are told and by whom. */
+@Command(name = "show", description = "Show what the whole cluster agrees on; it is state in the log.")
+final class ShowConfig implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private ConnectOptions connect = new ConnectOptions();
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    @Mixin
+    private ListOptions chosen = new ListOptions();
+
+    @Option(
+            names = "--effective",
+            description = "Show this machine's settings instead, and where each value came from. Needs no server.")
+    private boolean effective;
+
+    @Override
+    public void run() {
+        if (effective) {
+            output.show(() -> chosen.apply(settings()), () -> {});
+            return;
+        }
+        try (ServerConnection connection = connect.open();
+                BlockingOperator operator = connect.operator(connection)) {
+            output.show(() -> chosen.apply(agreed(operator)), operator::poll);
+        }
+    }
+
+    private static Listing<ConfigRow> agreed(final BlockingOperator operator) {
+        return new Listing<>(
+                operator.config(),
+                Rows::config,
+                List.of(
+                        Column.word("KEY", ConfigRow::key),
+                        Column.figure("VALUE", row -> ClusterSetting.text(row.key(), row.value())),
+                        Column.word("CHANGED", row -> row.changed() ? "changed" : ""),
+                        Column.figure("SMALLEST", row -> ClusterSetting.text(row.key(), row.minimum())),
+                        Column.figure("LARGEST", row -> ClusterSetting.text(row.key(), row.maximum()))),
+                "no configuration");
+    }
+
+    private Listing<Key> settings() {
+        final Settings settings = Settings.load(
+                connect.directory().configurationFile(connect.directory().ofServerOrMember()),
+                Invocation.of(spec).overrides());
+        settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
+        return new Listing<>(
+                List.of(Key.values()),
+                key -> Json.object("key", key.path(), "value", settings.text(key), "source", settings.source(key)),
+                List.of(
+                        Column.word("KEY", Key::path),
+                        Column.word("VALUE", key -> settings.text(key).isEmpty() ? "-" : settings.text(key)),
+                        Column.word("SOURCE", settings::source)),
+                "");
+    }
+}

@@ -1,0 +1,62 @@
+package io.stowage.tools.connect;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
+import io.stowage.tools.cli.ExitCode;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import picocli.CommandLine.Option;
+
+/** A command that changes something on a server, and says what was done. */
+public abstract class ActionCommand extends ClientCommand {
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    /** Made by picocli. */
+    protected ActionCommand() {}
+
+    /**
+     * Tells how it ended.
+     *
+     * @param done one line for people, of what was done.
+     * @param more names and values for programs, beside result and position.
+     * @throws ToolException if it was refused.
+     */
+    public final int tell(final Outcome outcome, final String done, final Object... more) {
+        if (!outcome.isOk()) {
+            throw new ToolException(outcome.text());
+        }
+        if (json) {
+            final var object = Json.object(more);
+            object.put("result", outcome.result());
+            object.put("position", outcome.position());
+            terminal().line(Json.line(object));
+        } else {
+            terminal().line(done);
+        }
+        return ExitCode.OK;
+    }
+
+    protected final boolean isJson() {
+        return json;
+    }
+
+    /** Sends a command for each: the first refusal, or how the last one ended. */
+    protected static <T> Outcome inTurn(
+            final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
+        Outcome outcome =
+                new Outcome(ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());
+        for (int i = 0; i < all.size() && outcome.isOk(); i++) {
+            final T next = all.get(i);
+            outcome = operator.command(() -> send.applyAsLong(next));
+        }
+        return outcome;
+    }
+
+    @Override
+    protected abstract int run(BlockingOperator operator);
+}

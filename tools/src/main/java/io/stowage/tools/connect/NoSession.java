@@ -1,0 +1,61 @@
+package io.stowage.tools.connect;
+
+import io.stowage.client.ServerChannel;
+import io.stowage.client.SessionContext;
+import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.connect.Unanswered;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.LeaderWatch;
+import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.config.Key;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Figures;
+import io.stowage.server.health.Silence;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Diagnoses why a command got no session, with what this machine's data directory adds. */
+final class NoSession {
+    private NoSession() {}
+
+    /**
+     * Takes as long as a roll call.
+     *
+     * @param connection null where not even that could be opened.
+     */
+    static Diagnosis diagnose(
+            final ConnectOptions options, final @Nullable ServerConnection connection, final String why) {
+        final SessionContext session = connection == null ? null : connection.newSession(Role.OPERATOR);
+        if (connection == null || session == null || !ServerChannel.isCluster(session.channel())) {
+            return Silence.ofAll(List.of(), Set.of(), "", why);
+        }
+        final MemberEndpoints members = MemberEndpoints.parse(
+                session.channel().substring(session.channel().indexOf(':') + 1));
+        final Path directory = options.directory().ofServerOrMember();
+        final Settings settings = options.settings();
+        final String configured = settings.string(Key.CLUSTER_MEMBERS);
+        final boolean isOfThem =
+                !configured.isEmpty() && MemberEndpoints.parse(configured).equals(members);
+        final Map<Integer, String> hosts =
+                isOfThem ? MemberListFile.read(directory).hosts() : Map.of();
+
+        return Unanswered.diagnose(connection, members, hosts, () -> isOfThem ? note(directory, settings) : "", why);
+    }
+
+    /** Since when the cluster stands still, as the member of this machine has seen it. */
+    private static String note(final Path directory, final Settings settings) {
+        final Instant since = LeaderWatch.noLeaderSince(ConnectOptions.aeronDirectory(directory, settings));
+        if (since == null) {
+            return "";
+        }
+        final String member = settings.string(Key.CLUSTER_MEMBER);
+        return (member.isEmpty() ? "this machine's member" : "member " + member) + " knows no leader since " + since
+                + " (" + Figures.duration(Math.max(0, System.currentTimeMillis() - since.toEpochMilli())) + ")";
+    }
+}

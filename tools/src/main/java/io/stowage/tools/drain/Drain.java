@@ -1,0 +1,343 @@
+package io.stowage.tools.drain;
+
+import io.stowage.client.OperatorClient;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.common.status.DrainContract;
+import io.stowage.common.status.Holdouts;
+import io.stowage.common.status.Lines;
+import io.stowage.common.status.PoolWithout;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MoveWords;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.ActionCommand;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Empties a set of chunks: asks for the {@link DrainContract}, marks all as leaving, and waits for the extent managers. How far it is stands in the cluster's state
+ * alone, so a command may be broken off and run again.
+ */
+public final class Drain {
+    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final BlockingOperator operator;
+    private final Terminal terminal;
+    private final Fleet fleet;
+    private final List<ChunkRow> chunks;
+    private final boolean forgets;
+    private final SortedSet<Integer> left = new TreeSet<>();
+    private DrainContract contract;
+    private long startBytes;
+    private long position;
+    private String waitsFor = "";
+    private List<?> holders = List.of();
+    private List<?> blockers = List.of();
+
+    /** @param forgets each chunk once it is empty; else all stay registered, and leaving. */
+    public Drain(
+            final BlockingOperator operator,
+            final Terminal terminal,
+            final Fleet fleet,
+            final List<ChunkRow> chunks,
+            final boolean forgets) {
+        this.operator = operator;
+        this.terminal = terminal;
+        this.fleet = fleet;
+        this.chunks = chunks;
+        this.forgets = forgets;
+        chunks.forEach(chunk -> left.add(chunk.chunk()));
+        position = operator.status().position();
+        contract = DrainContract.of(operator, fleet, left);
+        startBytes = contract.startBytes();
+    }
+
+    /** As in {@code chunks 3, 4}. */
+    public static String names(final List<ChunkRow> chunks) {
+        return (chunks.size() == 1 ? "chunk " : "chunks ")
+                + chunks.stream().map(chunk -> Integer.toString(chunk.chunk())).collect(Collectors.joining(", "));
+    }
+
+    /** Tells the contract, and what a drain that has begun waits for; changes nothing. Returns the exit status. */
+    public int preview(final ActionCommand command) {
+        final Lines lines = new Lines();
+        contract.addTo(lines);
+        final List<ChunkRow> silent = silent();
+        lines.add("silent", silent.isEmpty() ? "" : names(silent) + " would be declared lost");
+        final Holdouts holdouts = new Holdouts(
+                operator,
+                chunks.stream()
+                        .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
+                        .map(ChunkRow::chunk)
+                        .toList());
+        holdouts.addTo(lines);
+        command.tell(
+                outcome(),
+                lines.text(),
+                "chunks",
+                List.copyOf(left),
+                "feasible",
+                contract.lack().isEmpty(),
+                "feasibility",
+                contract.feasibility(),
+                "lack",
+                contract.lack().orElse(""),
+                "pools",
+                contract.json(),
+                "waitingFor",
+                holdouts.json(),
+                "blockers",
+                holdouts.blockersJson());
+        return contract.lack().isEmpty() ? ExitCode.OK : ExitCode.NO;
+    }
+
+    /**
+     * Checks, asks, starts, and waits unless told not to.
+     *
+     * @param question what will be done; what that takes is added.
+     * @param shows    the whole contract first.
+     */
+    public void run(
+            final String question, final Confirmation confirmation, final DrainOptions options, final boolean shows) {
+        final List<ChunkRow> inUse = chunks.stream()
+                .filter(chunk -> chunk.adminState() == AdminState.IN_USE)
+                .toList();
+        final List<ChunkRow> silent = silent();
+        if (!inUse.isEmpty() && !options.isForced() && contract.lack().isPresent()) {
+            throw new ToolException("nothing was done: " + contract.lack().orElseThrow()
+                    + ". With --force it starts now, and waits for that");
+        }
+        if (shows) {
+            final Lines lines = new Lines();
+            contract.addTo(lines);
+            terminal.line(lines.text());
+            terminal.flush();
+        }
+        if (!inUse.isEmpty()) {
+            warn();
+        }
+        // To look at a drain again changes nothing.
+        if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
+            confirmation.require(question
+                    + (shows ? "" : contract.brief())
+                    + (silent.isEmpty() ? "" : " Silent, and declared lost by this: " + names(silent) + '.'));
+        }
+        // Declared lost first: else a move from it would begin that cannot end.
+        silent.forEach(chunk ->
+                require(operator.command(() -> operator.client().declareLost(chunk.chunk())), Reason.NOT_DISCONNECTED));
+        inUse.stream()
+                .map(ChunkRow::chunk)
+                .gather(Gatherers.windowFixed(OperatorClient.MAX_CHUNKS_OF_A_SET))
+                .forEach(this::mark);
+        await(options.waits());
+    }
+
+    /** At once, so that none takes what leaves another; one by one where the server does not know that command. */
+    private void mark(final List<Integer> set) {
+        if (set.size() > 1) {
+            final Outcome together = operator.command(() -> operator.client().removeChunks(set));
+            if (together.isOk()) {
+                require(together, Reason.ALREADY_REMOVING);
+                return;
+            }
+        }
+        set.forEach(chunk ->
+                require(operator.command(() -> operator.client().removeChunk(chunk)), Reason.ALREADY_REMOVING));
+    }
+
+    public boolean isDone() {
+        return left.isEmpty();
+    }
+
+    public Outcome outcome() {
+        return new Outcome(ResultCode.OK, Reason.NONE, 0, 0, position);
+    }
+
+    /** For people, where it is not done. */
+    public String unfinished(final String head) {
+        return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress())
+                + "; run the same command again to go on";
+    }
+
+    /** Names and values for programs. */
+    public Object[] json(final String subject, final Object id) {
+        return new Object[] {
+            subject,
+            id,
+            "done",
+            isDone(),
+            "chunksLeft",
+            List.copyOf(left),
+            "waitingFor",
+            holders,
+            "blockers",
+            blockers,
+            "startBytes",
+            startBytes,
+            "leftBytes",
+            contract.leftBytes(),
+            "soonestMs",
+            contract.soonestMs(),
+            "latestMs",
+            contract.latestMs(),
+            "pools",
+            contract.json()
+        };
+    }
+
+    /** Of all that speaks against it. */
+    public void warn() {
+        Stream.of(PoolWithout.warnings(operator, left), contract.lack().stream().toList(), contract.warnings())
+                .flatMap(List::stream)
+                .forEach(warning -> terminal.error("warning: " + warning));
+    }
+
+    /** Sentences for a question. */
+    public String brief() {
+        return contract.brief();
+    }
+
+    private List<ChunkRow> silent() {
+        return chunks.stream()
+                .filter(chunk -> chunk.health() == Health.DISCONNECTED)
+                .toList();
+    }
+
+    private String progress() {
+        return MoveWords.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: "
+                + contract.time();
+    }
+
+    private void await(final boolean waits) {
+        final Progress progress = new Progress(terminal);
+        final Set<String> told = new HashSet<>();
+        String said = "";
+        long pauseNs = FIRST_PAUSE_NS;
+        try {
+            for (List<String> remedies = look(); !isDone(); remedies = look()) {
+                for (final String remedy : remedies) {
+                    if (told.add(remedy)) {
+                        progress.clear();
+                        terminal.error("warning: " + remedy);
+                    }
+                }
+                if (!waits) {
+                    return;
+                }
+                if (terminal.isScreen() || !waitsFor.equals(said)) {
+                    said = waitsFor;
+                    final String line = contract.leftBytes() == 0 ? waitsFor : progress() + "; " + waitsFor;
+                    // A line that wraps cannot be replaced.
+                    progress.say(line.substring(
+                            0, Math.min(line.length(), terminal.look().width() - 1)));
+                }
+                pause(pauseNs);
+                pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
+            }
+        } finally {
+            progress.clear();
+        }
+    }
+
+    /** Finds out how far it is: what no waiting mends. */
+    private List<String> look() {
+        final List<Integer> owing = operator.emsThatOweReports();
+        // A chunk that seems empty may hold what they have not told yet.
+        final String refusal = owing.isEmpty()
+                ? forgets ? forgetEmpty() : refusedReport()
+                : "waiting for a full report of extent manager " + owing.getFirst();
+        if (!forgets) {
+            requireLeaving();
+        }
+        final Holdouts holdouts = new Holdouts(operator, left);
+        if (!forgets && refusal.isEmpty() && holdouts.holding().isEmpty()) {
+            left.clear();
+        }
+        contract = DrainContract.of(operator, fleet, left);
+        startBytes = Math.max(startBytes, contract.startBytes());
+        holders = holdouts.json();
+        blockers = holdouts.blockersJson();
+        waitsFor = holdouts.isEmpty() ? refusal : "waiting for " + holdouts.text();
+        return holdouts.remedies();
+    }
+
+    private String refusedReport() {
+        return operator.troubles().stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
+                .findFirst()
+                .map(trouble -> "waiting for a report of extent manager " + trouble.subject() + " that is not refused")
+                .orElse("");
+    }
+
+    /** Somebody else may have forgotten a chunk meanwhile, or taken it back. */
+    private void requireLeaving() {
+        final List<ChunkRow> known = operator.chunks().stream()
+                .filter(chunk -> left.contains(chunk.chunk()))
+                .toList();
+        left.retainAll(known.stream().map(ChunkRow::chunk).collect(Collectors.toSet()));
+        for (final ChunkRow chunk : known) {
+            if (chunk.adminState() == AdminState.IN_USE) {
+                throw cancelled(chunk.chunk());
+            }
+        }
+    }
+
+    private static ToolException cancelled(final int chunk) {
+        return new ToolException(
+                "somebody has cancelled the removal of chunk " + chunk + "; run this again if it is to go after all");
+    }
+
+    /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */
+    private String forgetEmpty() {
+        String refusal = "";
+        for (final int chunk : List.copyOf(left)) {
+            final Outcome outcome = operator.command(() -> operator.client().completeRemoval(chunk, false));
+            position = outcome.position();
+            if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
+                left.remove(chunk);
+            } else {
+                refusal = switch (outcome.reason()) {
+                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> outcome.text();
+                    case NOT_REMOVING -> throw cancelled(chunk);
+                    default -> throw new ToolException(outcome.text());
+                };
+            }
+        }
+        return refusal;
+    }
+
+    private static void require(final Outcome outcome, final Reason harmless) {
+        if (!outcome.isOk() && outcome.reason() != harmless) {
+            throw new ToolException(outcome.text());
+        }
+    }
+
+    private void pause(final long pauseNs) {
+        final long untilNs = System.nanoTime() + pauseNs;
+        while (System.nanoTime() - untilNs < 0) {
+            operator.poll();
+            Progress.pause();
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ToolException("broken off while " + waitsFor + "; run the same command again to go on");
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.stowage.tools.drain;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.Steering;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Emptying a set of chunks, which stay registered. */
+public final class DrainCommands {
+    private static final String AGAIN =
+            "It may be broken off; the same command goes on, and with --dry-run shows how far it is.";
+
+    private DrainCommands() {}
+
+    /** What nodes and chunks have in common. */
+    abstract static class OfSet extends ActionCommand {
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Mixin
+        private DrainOptions options = new DrainOptions();
+
+        @Option(names = "--cancel", description = "Take all of them back into use. What has moved stays where it is.")
+        private boolean cancels;
+
+        @Override
+        protected void check() {
+            if (cancels && options.isDryRun()) {
+                throw new ParameterException(spec().commandLine(), "--cancel does not go with --dry-run");
+            }
+        }
+
+        /** @param next the command that forgets them. */
+        final int drain(
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final List<ChunkRow> chunks,
+                final String subject,
+                final String next) {
+            if (cancels) {
+                return cancel(operator, chunks, subject);
+            }
+            Steering.require(operator, "unlike " + next + ", a drain");
+            final Drain drain = new Drain(operator, terminal(), fleet, chunks, false);
+            if (options.isDryRun()) {
+                return drain.preview(this);
+            }
+            drain.run("Drain " + subject + '?', confirmation, options, !isJson());
+            return tell(
+                    drain.outcome(),
+                    drain.isDone()
+                            ? "nothing is left on " + subject + ", and nothing new goes there; " + next
+                                    + " forgets, --cancel takes back into use"
+                            : drain.unfinished("the drain of " + subject + " is not done"),
+                    drain.json("chunks", ids(chunks)));
+        }
+
+        private int cancel(final BlockingOperator operator, final List<ChunkRow> chunks, final String subject) {
+            final List<ChunkRow> leaving = chunks.stream()
+                    .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
+                    .toList();
+            return tell(
+                    inTurn(operator, leaving, chunk -> operator.client().cancelRemoval(chunk.chunk())),
+                    leaving.isEmpty()
+                            ? "nothing of " + subject + " is being drained"
+                            : "in use again: " + Drain.names(leaving),
+                    "chunks",
+                    ids(leaving));
+        }
+
+        private static List<Integer> ids(final List<ChunkRow> chunks) {
+            return chunks.stream().map(ChunkRow::chunk).toList();
+        }
+    }
+
+    /** Of nodes and racks. */
+    @Command(
+            name = "drain",
+            description = {"Empty nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
+    public static final class OfNodes extends OfSet {
+        @Mixin
+        private NodeChoice nodes = new NodeChoice();
+
+        @Override
+        protected void check() {
+            super.check();
+            nodes.require(spec());
+        }
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final Fleet fleet = Fleet.of(operator);
+            return drain(operator, fleet, nodes.chunks(fleet), nodes.names(fleet), "'stowage node remove'");
+        }
+    }
+
+    /** Of single chunks. */
+    @Command(
+            name = "drain",
+            description = {"Empty chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
+    public static final class OfChunks extends OfSet {
+        @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
+        private List<Named> named = new ArrayList<>();
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final Fleet fleet = Fleet.of(operator);
+            final List<ChunkRow> chunks = Named.rows(fleet, named);
+            return drain(operator, fleet, chunks, Drain.names(chunks), "'stowage chunk remove --wait'");
+        }
+    }
+}

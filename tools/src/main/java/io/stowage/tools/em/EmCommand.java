@@ -1,0 +1,171 @@
+package io.stowage.tools.em;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.common.status.Rows;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.DataSafety;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.ListCommand;
+import io.stowage.tools.connect.TableCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Extent managers. */
+@Command(
+        name = "em",
+        description = "Extent managers: list, show, slots, remove.",
+        subcommands = {EmCommand.ListEms.class, EmCommand.Show.class, EmCommand.Slots.class, EmCommand.Remove.class})
+public final class EmCommand extends Group {
+    /** Made by picocli. */
+    public EmCommand() {}
+
+    /** Empty below feature level 4. */
+    private static Map<Integer, SpreadReporterRow> spreadReports(final BlockingQueries operator) {
+        return DataSafety.reporters(operator).stream()
+                .collect(Collectors.toMap(SpreadReporterRow::em, report -> report));
+    }
+
+    private static Map<String, @Nullable Object> json(final EmRow row, final @Nullable SpreadReporterRow report) {
+        final Map<String, @Nullable Object> json = Rows.em(row);
+        json.put("spreadReport", report == null ? null : report.state());
+        json.put("spreadReportAgeMs", report == null || report.ageMs() < 0 ? null : report.ageMs());
+        return json;
+    }
+
+    public static Listing<EmRow> listing(final BlockingQueries state, final List<EmRow> rows) {
+        final Map<Integer, SpreadReporterRow> reports = spreadReports(state);
+        final long nowMs = state.status().timeMs();
+        return new Listing<>(
+                rows,
+                row -> json(row, reports.get(row.em())),
+                List.of(
+                        Column.figure("EM", EmRow::em),
+                        Column.size("RESERVED", EmRow::pendingBytes),
+                        Column.size("REPORTED", EmRow::reportedBytes),
+                        Column.count("ROWS", EmRow::rows).minor(2),
+                        Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(3),
+                        Column.figure("OPEN VERSIONS", EmRow::versions),
+                        Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(4),
+                        Column.ago("HEARD", EmRow::lastSeenMs, nowMs),
+                        Column.<EmRow>word(
+                                        "SPREAD REPORT",
+                                        row -> reports.containsKey(row.em())
+                                                ? reports.get(row.em()).state()
+                                                : "-")
+                                .minor(1)),
+                "no extent managers yet; 'stowage alloc' acts as one");
+    }
+
+    /** All extent managers. */
+    @Command(name = "list", description = "List all extent managers.")
+    static final class ListEms extends TableCommand {
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            return EmCommand.listing(operator, operator.ems());
+        }
+    }
+
+    /** One extent manager and its reservations. */
+    @Command(name = "show", description = "Show one extent manager and its open reservations.")
+    static final class Show extends ListCommand {
+        @Parameters(paramLabel = "EM", description = "Extent manager id.")
+        private int em;
+
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            final EmRow found = operator.ems().stream()
+                    .filter(row -> row.em() == em)
+                    .findFirst()
+                    .orElseThrow(() -> new ToolException("no extent manager " + em + "; 'stowage em list' shows all"));
+            final long nowMs = operator.status().timeMs();
+            final List<ReservationRow> reservations = operator.reservations(em);
+            final Listing<EmRow> listing = listing(operator, List.of(found));
+            final Map<String, @Nullable Object> json = listing.member().apply(found);
+            json.put(
+                    "reservations", reservations.stream().map(Rows::reservation).toList());
+            return Page.of(
+                    json,
+                    look -> listing.text(look) + "\n\n"
+                            + reservations(reservations, nowMs).text(look));
+        }
+    }
+
+    /** What each one runs, and waits for. */
+    @Command(
+            name = "slots",
+            description = "Show what each extent manager runs on the chunks, and what waits for a free slot there.")
+    static final class Slots extends TableCommand {
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            return new Listing<>(
+                    operator.recovery(),
+                    Rows::recovery,
+                    List.of(
+                            Column.figure("EM", RecoveryRow::em),
+                            Column.count("REPOSITIONS", RecoveryRow::repositions),
+                            Column.count("SINKS", RecoveryRow::sinks),
+                            Column.count("ELEVATES", RecoveryRow::elevates),
+                            Column.count("MISSING", RecoveryRow::missing),
+                            Column.count("WAIT FOR A SLOT", RecoveryRow::waitingForSlot),
+                            Column.count("WAIT FOR SPACE", RecoveryRow::waitingForSpace)),
+                    "no extent managers that run anything on the chunks");
+        }
+    }
+
+    private static Listing<ReservationRow> reservations(final List<ReservationRow> rows, final long nowMs) {
+        return new Listing<>(
+                rows,
+                Rows::reservation,
+                List.of(
+                        Column.figure("VERSION", ReservationRow::version),
+                        Column.count("SEGMENTS", ReservationRow::segments),
+                        Column.size("RESERVED", ReservationRow::bytes),
+                        Column.size("RX", ReservationRow::rxBytes),
+                        Column.ago("SINCE", ReservationRow::sinceMs, nowMs)),
+                "no open reservations");
+    }
+
+    /** Forgets an extent manager. */
+    @Command(
+            name = "remove",
+            description = "Forget an extent manager with everything it holds: its space is free from then on.")
+    static final class Remove extends ActionCommand {
+        @Parameters(paramLabel = "EM", description = "Extent manager id.")
+        private int em;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final String held = operator.ems().stream()
+                    .filter(row -> row.em() == em)
+                    .findFirst()
+                    .map(row -> Text.bytes(row.pendingBytes()) + " reserved and " + Text.bytes(row.reportedBytes())
+                            + " reported are free from then on.")
+                    .orElse("It is not known.");
+            confirmation.require("Forget extent manager " + em + "? " + held);
+            return tell(
+                    operator.command(() -> operator.client().removeEm(em)),
+                    "extent manager " + em + " is forgotten",
+                    "em",
+                    em);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.stowage.tools.errors;
+
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.ServerErrorLog;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.settings.DataDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Distinct errors of a server, running or not. */
+@Command(
+        name = "errors",
+        description =
+                "List the errors that a server has met since its start, each kind once with how often it came, the newest first. Reads its data"
+                        + " directory, so the server need not run. With --verbose, where each comes from.")
+public final class ErrorsCommand implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private DataDirectory directory = new DataDirectory();
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    @Option(names = "--previous", description = "Those of the run before the last start.")
+    private boolean previous;
+
+    /** Made by picocli. */
+    public ErrorsCommand() {}
+
+    /**
+     * A kind of error.
+     *
+     * @param count   how often it came.
+     * @param firstMs when it came first, milliseconds since 1970.
+     * @param lastMs  when it came last.
+     * @param trace   message and stack.
+     */
+    private record Row(int count, long firstMs, long lastMs, String trace) {
+        String message() {
+            return trace.lines().findFirst().orElse("").strip();
+        }
+    }
+
+    @Override
+    public void run() {
+        final Path server = directory.ofServerOrMember();
+        final String file = previous ? ServerErrorLog.PREVIOUS_FILE : ServerErrorLog.FILE;
+        if (!previous && !Files.exists(server.resolve(file))) {
+            throw new ToolException("no server has run in " + server + "; name its data directory with --dir");
+        }
+        final boolean isVerbose = Invocation.of(spec).verbose();
+        output.show(() -> page(read(server, file), isVerbose), () -> {});
+    }
+
+    private static List<Row> read(final Path server, final String file) {
+        final List<Row> rows = new ArrayList<>();
+        ServerErrorLog.read(
+                server, file, (count, first, last, trace) -> rows.add(new Row(count, first, last, trace.strip())));
+        rows.sort(Comparator.comparingLong(Row::lastMs).reversed());
+        return rows;
+    }
+
+    private static Page page(final List<Row> rows, final boolean isVerbose) {
+        final long nowMs = System.currentTimeMillis();
+        return new Listing<>(
+                rows,
+                row -> Json.object(
+                        "count",
+                        row.count,
+                        "first",
+                        row.firstMs,
+                        "last",
+                        row.lastMs,
+                        "message",
+                        row.message(),
+                        "trace",
+                        row.trace),
+                List.of(
+                        Column.figure("TIMES", row -> Text.count(row.count)),
+                        Column.word("LAST", row -> Text.ago(row.lastMs, nowMs)),
+                        Column.word("ERROR", row -> isVerbose ? row.trace : row.message())),
+                "No errors.");
+    }
+}

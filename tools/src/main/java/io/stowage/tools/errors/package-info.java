@@ -1,0 +1,5 @@
+/** {@code stowage errors}: prints a server's error log. */
+@NullMarked
+package io.stowage.tools.errors;
+
+import org.jspecify.annotations.NullMarked;

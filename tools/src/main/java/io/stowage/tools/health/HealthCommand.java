@@ -1,0 +1,119 @@
+package io.stowage.tools.health;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.Level;
+import io.stowage.tools.cli.Candidates;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.connect.ClientCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What is wrong, whom it concerns, and what helps. */
+@Command(
+        name = "health",
+        description = {
+            "Tell what is wrong with the cluster: a code that stays the same in all versions, whom it concerns, and the command that helps.",
+            "Status 0 whatever it finds, unless --check is given. Without an answer it tells who is silent, and ends with 1."
+        })
+public final class HealthCommand extends ClientCommand {
+    private static final int NAMED = 5;
+
+    /** Whoever knows Ceph types it. */
+    enum Amount {
+        DETAIL
+    }
+
+    /** As it is typed. */
+    static final class Words extends Candidates {
+        Words() {
+            super(List.of("detail"));
+        }
+    }
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "detail",
+            completionCandidates = Words.class,
+            description = "The same as --all.")
+    private @Nullable Amount amount;
+
+    @Option(names = "--all", description = "Name all whom a finding concerns, not only the first.")
+    private boolean all;
+
+    @Option(names = "--check", description = "End with status 1 where the health is worse than ok.")
+    private boolean check;
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    private Level level = Level.OK;
+
+    /** Made by picocli. */
+    public HealthCommand() {}
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        output.show(() -> page(Diagnosis.inFull(observe(operator))), operator::poll);
+        return check && level != Level.OK ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    @Override
+    protected void onNoAnswer(final Supplier<Diagnosis> diagnosis) {
+        output.showOnce(page(diagnosis.get()));
+    }
+
+    private Page page(final Diagnosis diagnosis) {
+        level = diagnosis.level();
+        final int named = all || amount != null ? Integer.MAX_VALUE : NAMED;
+        return new Page() {
+            @Override
+            public Object json() {
+                return diagnosis.page();
+            }
+
+            @Override
+            public String text(final Look look) {
+                return HealthCommand.text(diagnosis, named, look.hasColour());
+            }
+        };
+    }
+
+    /** As in {@code WARN}, in its colour where a screen has some. */
+    public static String text(final Level level, final boolean hasColour) {
+        final String colour = switch (level) {
+            case OK -> "32";
+            case WARN -> "33";
+            case ERROR -> "31";
+        };
+        return hasColour ? "\033[" + colour + 'm' + level.name() + "\033[0m" : level.name();
+    }
+
+    public static String text(final Diagnosis diagnosis, final int named, final boolean hasColour) {
+        final List<String> lines = new ArrayList<>();
+        if (diagnosis.findings().isEmpty()) {
+            lines.add(text(Level.OK, hasColour));
+        }
+        for (final Finding finding : diagnosis.findings()) {
+            lines.add(text(finding.level(), hasColour) + ' ' + finding.text());
+            finding.concerns().stream().limit(named).forEach(concern -> lines.add("    " + concern.text()));
+            final int more = finding.concerns().size() - named;
+            if (more > 0) {
+                lines.add("    and " + Text.count(more) + " more; --all names them");
+            }
+            lines.add("    -> " + finding.hint());
+        }
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,213 @@
+package io.stowage.tools.init;
+
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.settings.ConfigurationFile;
+import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.MachineSecrets;
+import io.stowage.tools.settings.MemberFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Prepares a data directory: the cluster's UUID, the secrets of the roles, and a configuration file. Replaces nothing. */
+@Command(
+        name = "init",
+        description = "Prepare a data directory: cluster UUID, secrets, configuration file.",
+        footer = {
+            "",
+            "Needed before clients of other machines can connect: without secrets a server accepts only this machine.",
+            "Each other machine gets its own file as 'secrets' in its data directory: secrets.agent on storage nodes,",
+            "secrets.extent-manager where a service places extents, secrets.operator where people run commands."
+        })
+public final class Init implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private DataDirectory directory = new DataDirectory();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "UUID",
+            description =
+                    "Join this cluster instead of a new one. For the files of all members of a cluster: --members.")
+    private @Nullable UUID clusterId;
+
+    @Option(
+            names = "--members",
+            paramLabel = "LIST",
+            description =
+                    "Write the files of all members of a cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710: a folder"
+                            + " below --dir for each, to be copied to its machine.")
+    private @Nullable String members;
+
+    @Option(
+            names = "--add-secrets",
+            description =
+                    "Only write secrets, for a server that has run without any. It takes them within seconds, without a restart."
+                            + " Where it has secrets, write the files of roles that are missing, such as secrets.agent.")
+    private boolean addSecrets;
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    /** Made by picocli. */
+    public Init() {}
+
+    @Override
+    public void run() {
+        if (addSecrets) {
+            addSecrets();
+            return;
+        }
+        final Path path = directory.create();
+        if (members != null) {
+            initMembers(path, MemberEndpoints.parse(members));
+            return;
+        }
+        final Path configuration = LateSecrets.place(path.resolve(Settings.FILE));
+        final Path secrets = LateSecrets.place(path.resolve(DataDirectory.SECRETS));
+        if (Files.exists(path.resolve("journal"))) {
+            throw new ToolException(path + " belongs to a cluster already; choose another directory with --dir, or"
+                    + " write the secrets files that it lacks with 'stowage init --add-secrets'");
+        }
+        refuseExisting(configuration);
+        refuseExisting(secrets);
+        MachineSecrets.existing(path).forEach(Init::refuseExisting);
+        final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
+        final Secrets generated = Secrets.generate(new SecureRandom());
+        SecretsFile.write(secrets, generated);
+        MachineSecrets.write(path, generated);
+        try {
+            DurableFiles.write(
+                    configuration,
+                    ConfigurationFile.text(Map.of(Key.SERVER_CLUSTER_ID, cluster.toString())),
+                    StandardOpenOption.CREATE_NEW);
+        } catch (final IOException e) {
+            throw new ToolException(configuration + " cannot be written: " + e.getMessage(), e);
+        }
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (json) {
+            terminal.line(Json.line(Json.object(
+                    "cluster",
+                    cluster,
+                    "configuration",
+                    configuration,
+                    "secrets",
+                    secrets,
+                    "directory",
+                    path,
+                    "clientSecrets",
+                    clientSecrets(path))));
+            return;
+        }
+        terminal.line("cluster        " + cluster);
+        terminal.line("configuration  " + configuration + " (every key with its default)");
+        terminal.line("secrets        " + secrets + " (mode 600, for servers; whoever reads it may act as anybody)");
+        sayWhatClientsNeed(terminal, path);
+        terminal.line("Start the server with: stowage serve --dir " + path);
+    }
+
+    private void addSecrets() {
+        if (clusterId != null || members != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--add-secrets is for a server that exists: leave out --cluster and --members");
+        }
+        final Path path = directory.path();
+        final LateSecrets.Written written =
+                LateSecrets.write(directory, Invocation.of(spec).overrides());
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (json) {
+            terminal.line(Json.line(Json.object(
+                    "secrets",
+                    written.ofServers().getFirst(),
+                    "directory",
+                    path,
+                    "clientSecrets",
+                    clientSecrets(path))));
+            return;
+        }
+        if (!written.added().isEmpty()) {
+            written.added().forEach(file -> terminal.line("for clients    " + file));
+            terminal.line(
+                    "Made of " + written.ofServers().getFirst() + ", which is left as it is: no secret has changed.");
+            return;
+        }
+        written.ofServers()
+                .forEach(file -> terminal.line(
+                        "secrets        " + file + " (mode 600, for servers; whoever reads it may act as anybody)"));
+        sayWhatClientsNeed(terminal, path);
+        terminal.line(
+                "A server that runs asks for them within seconds; sessions that are open stay open until it stops.");
+    }
+
+    private void initMembers(final Path path, final MemberEndpoints endpoints) {
+        final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
+        final List<Path> directories = MemberFiles.write(path, endpoints, cluster, Map.of());
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (json) {
+            terminal.line(Json.line(Json.object(
+                    "cluster",
+                    cluster,
+                    "members",
+                    directories.stream().map(Path::toString).toList(),
+                    "clientSecrets",
+                    clientSecrets(path))));
+            return;
+        }
+        terminal.line("cluster        " + cluster);
+        for (int i = 0; i < directories.size(); i++) {
+            terminal.line("member " + endpoints.members().get(i).id() + "       " + directories.get(i) + " for "
+                    + endpoints.members().get(i).host());
+        }
+        sayWhatClientsNeed(terminal, path);
+        terminal.line(
+                "Copy each folder to its machine (secrets: mode 600), and start there: stowage serve --dir FOLDER");
+    }
+
+    private static void sayWhatClientsNeed(final Terminal terminal, final Path path) {
+        String heading = "for clients    ";
+        for (final MachineSecrets each : MachineSecrets.values()) {
+            terminal.line(heading + each.in(path));
+            heading = " ".repeat(heading.length());
+        }
+        terminal.line(
+                "Each of their machines gets the one file that is named after it, as 'secrets' in its data directory.");
+    }
+
+    private static Map<String, @Nullable Object> clientSecrets(final Path path) {
+        final Map<String, @Nullable Object> files = Json.object();
+        for (final MachineSecrets each : MachineSecrets.values()) {
+            files.put(each.machine(), each.in(path).toString());
+        }
+        return files;
+    }
+
+    static void refuseExisting(final Path file) {
+        if (Files.exists(file)) {
+            throw new ToolException(file
+                    + " exists already and is left as it is; choose another directory with --dir, or move it away");
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.stowage.tools.journal.source;
+
+import io.stowage.codecs.Reason;
+import io.stowage.common.journal.CommandSchema;
+import io.stowage.common.journal.JournalEntry;
+import io.stowage.server.journal.JournalEntryHandler;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/** Prints entries, a line each: as JSON for programs, or for people. */
+public final class EntryPrinter implements JournalEntryHandler {
+    private final CommandSchema schema;
+    private final boolean isForPeople;
+    private final Consumer<String> lines;
+    private final StringBuilder json = new StringBuilder();
+
+    /** Prints nothing yet. */
+    public EntryPrinter(final CommandSchema schema, final boolean isForPeople, final Consumer<String> lines) {
+        this.schema = schema;
+        this.isForPeople = isForPeople;
+        this.lines = lines;
+    }
+
+    /** Prints an entry that was kept. */
+    public void print(final JournalEntry entry) {
+        onEntry(
+                entry.position(),
+                entry.timestampMs(),
+                entry.sessionId(),
+                entry.flags(),
+                entry.frame(),
+                0,
+                entry.frame().capacity());
+    }
+
+    /** The fields of a frame for people: {@code name=value} and so on; why not, where it cannot be decoded. */
+    public static String words(
+            final CommandSchema schema, final DirectBuffer buffer, final int offset, final int length) {
+        final Reason fault = schema.fault(buffer, offset, length);
+        return fault == Reason.NONE
+                ? new EntryWords().of(schema, buffer, offset, length)
+                : "cannot be decoded (" + fault + ", " + length + " bytes)";
+    }
+
+    /** The fields of what an engine said, for people: {@code name=value} and so on. */
+    public static String answer(final CommandSchema schema, final DirectBuffer frame) {
+        return new EntryWords().of(schema, frame, 0, frame.capacity());
+    }
+
+    @Override
+    public void onEntry(
+            final long position,
+            final long timestampMs,
+            final long sessionId,
+            final int flags,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final String name = schema.name(buffer, offset, length);
+        if (isForPeople) {
+            lines.accept(String.format(
+                            Locale.ROOT,
+                            "%,15d  %-24s  %-22s  %s",
+                            position,
+                            Instant.ofEpochMilli(timestampMs),
+                            name,
+                            words(schema, buffer, offset, length))
+                    .stripTrailing());
+            return;
+        }
+        // Millions of lines come in a row; names of the schema need no quoting.
+        json.setLength(0);
+        json.append("{\"position\":").append(position);
+        json.append(",\"time\":").append(timestampMs);
+        json.append(",\"session\":").append(sessionId);
+        json.append(",\"command\":\"").append(name);
+        json.append("\",\"length\":").append(length);
+        final Reason fault = schema.fault(buffer, offset, length);
+        if (fault == Reason.NONE) {
+            schema.appendFields(json.append(",\"fields\":"), buffer, offset);
+        } else {
+            json.append(",\"fault\":\"").append(fault).append('"');
+        }
+        lines.accept(json.append('}').toString());
+    }
+}

@@ -1,0 +1,279 @@
+package io.stowage.tools.node;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.Created;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Rows;
+import io.stowage.common.status.Usage;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Candidates;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.ListCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.TableCommand;
+import io.stowage.tools.drain.DrainCommands;
+import io.stowage.tools.node.stop.MayStop;
+import io.stowage.tools.node.stop.RollCommand;
+import io.stowage.tools.node.stop.Unlock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Nodes: the physical machines. */
+@Command(
+        name = "node",
+        description =
+                "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop, unlock, roll.",
+        subcommands = {
+            NodeCommand.ListNodes.class,
+            NodeCommand.Show.class,
+            NodeCommand.Register.class,
+            NodeCommand.Move.class,
+            NodeCommand.Rename.class,
+            DrainCommands.OfNodes.class,
+            NodeDrains.Replace.class,
+            NodeDrains.Remove.class,
+            NodeCommand.Maintenance.class,
+            MayStop.class,
+            Unlock.class,
+            RollCommand.class
+        })
+public final class NodeCommand extends Group {
+    private static final String NONE =
+            "no nodes yet; start 'stowage agent' on the storage nodes, or 'stowage node register'";
+
+    /** Made by picocli. */
+    public NodeCommand() {}
+
+    private static Listing<NodeRow> listing(final List<NodeRow> rows, final List<ChunkRow> chunks) {
+        final Map<Integer, Usage> usage = Usage.by(chunks, ChunkRow::node);
+        final Function<NodeRow, Usage> used = node -> usage.getOrDefault(node.node(), Usage.NONE);
+        final boolean isMaintained = rows.stream().anyMatch(NodeRow::maintenance);
+        return new Listing<>(
+                rows,
+                node -> json(node, used.apply(node)),
+                List.of(
+                        Column.<NodeRow>figure("NODE", NodeRow::node).or(node -> List.of(node.name(), node.dataIp())),
+                        Column.word("NAME", NodeRow::name),
+                        Column.<NodeRow>word("DATA IP", NodeRow::dataIp).minor(1),
+                        Column.<NodeRow>word("ZONE", NodeRow::zone).minor(4),
+                        Column.<NodeRow>word("RACK", NodeRow::rack).minor(3),
+                        Column.<NodeRow>word("BRICK", node -> node.brick().isEmpty() ? "-" : node.brick())
+                                .minor(6),
+                        Column.figure("CHUNKS", NodeRow::chunks),
+                        Column.word("STATE", node -> used.apply(node).state()),
+                        Column.<NodeRow>size(
+                                        "CAPACITY", node -> used.apply(node).capacityBytes())
+                                .minor(2),
+                        Column.<NodeRow>size(
+                                        "ALLOCATED", node -> used.apply(node).capacityAllocated())
+                                .minor(5),
+                        Column.share(
+                                "FULL",
+                                node -> used.apply(node).capacityAllocated(),
+                                node -> used.apply(node).capacityBytes()),
+                        Column.word("MAINTENANCE", NodeCommand::maintenance).minor(isMaintained ? 0 : 7)),
+                NONE);
+    }
+
+    private static Map<String, @Nullable Object> json(final NodeRow node, final Usage usage) {
+        final Map<String, @Nullable Object> json = Rows.node(node);
+        json.put("state", usage.state());
+        usage.addSpace(json);
+        return json;
+    }
+
+    private static String maintenance(final NodeRow node) {
+        if (!node.maintenance()) {
+            return "-";
+        }
+        return node.maintenanceUntilMs() == 0
+                ? "MAINTENANCE"
+                : "MAINTENANCE until " + Instant.ofEpochMilli(node.maintenanceUntilMs());
+    }
+
+    private static NodeRow find(final BlockingOperator operator, final int node) {
+        return operator.nodes().stream()
+                .filter(row -> row.node() == node)
+                .findFirst()
+                .orElseThrow(() -> new ToolException("no node " + node + "; 'stowage node list' shows all"));
+    }
+
+    /** All nodes. */
+    @Command(name = "list", description = "List all nodes.")
+    static final class ListNodes extends TableCommand {
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            return NodeCommand.listing(operator.nodes(), operator.chunks());
+        }
+    }
+
+    /** One node. */
+    @Command(name = "show", description = "Show one node: its place, state, last keepalive, room, and its chunks.")
+    static final class Show extends ListCommand {
+        @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
+        private Named named = Named.NONE;
+
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            final int node = named.node(operator);
+            final NodeRow found = find(operator, node);
+            final Fleet fleet = Fleet.of(operator);
+            return NodePage.of(
+                    found, listing(List.of(found), fleet.chunks()).member().apply(found), fleet, operator);
+        }
+    }
+
+    /** Makes a node known. */
+    @Command(name = "register", description = "Make a node known; the same again changes nothing.")
+    static final class Register extends ActionCommand {
+        @Parameters(paramLabel = "IP", description = "Data IP, the node's identity.")
+        private String ip = "";
+
+        @Option(names = "--name", required = true, description = "Host name for people.")
+        private String name = "";
+
+        @Option(names = "--zone", required = true, description = "Zone.")
+        private String zone = "";
+
+        @Option(names = "--rack", required = true, description = "Rack in the zone.")
+        private String rack = "";
+
+        @Option(names = "--brick", description = "Chassis in the rack.")
+        private String brick = "";
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final Created created = operator.registerNode(ip, name, zone, rack, brick);
+            return tell(created.outcome(), "node " + created.id() + " is registered", "node", created.id());
+        }
+    }
+
+    /** Another name for a node. */
+    @Command(name = "rename", description = "Give a node another host name.")
+    static final class Rename extends ActionCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
+        private Named named = Named.NONE;
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "New host name.")
+        private String name = "";
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            if (operator.rules().level() < 2) {
+                throw new ToolException("nodes keep their names until the level of the rules has risen to 2;"
+                        + " 'stowage status' tells what holds it back");
+            }
+            final int node = named.node(operator);
+            final NodeRow found = find(operator, node);
+            // The engine lets nodes share a name, but commands could not tell them apart by it.
+            for (final NodeRow other : FleetSearch.called(operator.nodes(), name.strip())) {
+                if (other.node() != node) {
+                    throw new ToolException("'" + name + "' names node " + other.node() + " (" + other.dataIp()
+                            + ") already; choose another name, or rename that node first");
+                }
+            }
+            return tell(
+                    operator.command(() -> operator.client().renameNode(node, name)),
+                    "node " + node + " is " + name + " now, not " + found.name(),
+                    "node",
+                    node);
+        }
+    }
+
+    /** Moves a node. */
+    @Command(name = "move", description = "Move a node with all its chunks to another place.")
+    static final class Move extends ActionCommand {
+        @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
+        private Named named = Named.NONE;
+
+        @Option(names = "--zone", required = true, description = "Zone.")
+        private String zone = "";
+
+        @Option(names = "--rack", required = true, description = "Rack in the zone.")
+        private String rack = "";
+
+        @Option(names = "--brick", description = "Chassis in the rack; none if left out.")
+        private String brick = "";
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final int node = named.node(operator);
+            return tell(
+                    operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
+                    "node " + node + " stands in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
+                    "node",
+                    node);
+        }
+    }
+
+    /** Maintenance on and off. */
+    @Command(
+            name = "maintenance",
+            description = "Put a node into maintenance (its chunks get nothing new), or take it out.")
+    static final class Maintenance extends ActionCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
+        private Named named = Named.NONE;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "on|off",
+                completionCandidates = Candidates.Switch.class,
+                description = "Into maintenance, or out of it.")
+        private String switched = "";
+
+        @Option(names = "--minutes", paramLabel = "N", description = "It ends by itself after so many minutes.")
+        private long minutes;
+
+        @Option(names = "--for", paramLabel = "TIME", description = "It ends by itself after a time, as in 2h.")
+        private @Nullable String lasts;
+
+        private long lastsMs;
+
+        @Override
+        protected void check() {
+            if (!switched.equals("on") && !switched.equals("off")) {
+                throw new ParameterException(spec().commandLine(), "write on or off, not '" + switched + "'");
+            }
+            if (minutes < 0) {
+                throw new ParameterException(spec().commandLine(), "--minutes must not be negative: " + minutes);
+            }
+            try {
+                lastsMs = lasts == null
+                        ? TimeUnit.MINUTES.toMillis(minutes)
+                        : TimeUnit.NANOSECONDS.toMillis(Quantity.TIME.read(lasts));
+            } catch (final IllegalArgumentException notATime) {
+                throw new ParameterException(
+                        spec().commandLine(), "'" + lasts + "' of --for: " + notATime.getMessage(), notATime);
+            }
+        }
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final int node = named.node(operator);
+            final boolean on = switched.equals("on");
+            // By the server's clock, which ends it.
+            final long untilMs = lastsMs == 0 ? 0 : operator.status().timeMs() + lastsMs;
+            return tell(
+                    operator.command(() -> operator.client().maintenance(node, untilMs, on)),
+                    "node " + node + (on ? " is in maintenance: its chunks get nothing new" : " is back in service"),
+                    "node",
+                    node);
+        }
+    }
+}

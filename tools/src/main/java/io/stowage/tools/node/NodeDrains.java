@@ -1,0 +1,179 @@
+package io.stowage.tools.node;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.drain.Drain;
+import io.stowage.tools.drain.DrainOptions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Taking a node's chunks out of the cluster. */
+final class NodeDrains {
+    private NodeDrains() {}
+
+    /** A command that empties one node. */
+    abstract static class OneNode extends ActionCommand {
+        @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
+        private Named named = Named.NONE;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Mixin
+        private DrainOptions options = new DrainOptions();
+
+        @Override
+        protected final int run(final BlockingOperator operator) {
+            final int id = named.node(operator);
+            final Fleet fleet = Fleet.of(operator);
+            final NodeRow node = fleet.node(id);
+            if (node == null) {
+                throw new ToolException("no node " + id + "; 'stowage node list' shows all");
+            }
+            final List<ChunkRow> chunks = fleet.chunks().stream()
+                    .filter(chunk -> chunk.node() == id)
+                    .sorted(Comparator.comparingInt(ChunkRow::chunk))
+                    .toList();
+            return act(operator, fleet, node, chunks);
+        }
+
+        /** @param chunks of the node, the oldest first. */
+        abstract int act(BlockingOperator operator, Fleet fleet, NodeRow node, List<ChunkRow> chunks);
+
+        /** @param end what follows once the drain has been waited for, or left; gives the exit status. */
+        final int drain(
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final List<ChunkRow> chunks,
+                final String question,
+                final ToIntFunction<Drain> end) {
+            final Drain drain = new Drain(operator, terminal(), fleet, chunks, true);
+            if (options.isDryRun()) {
+                return drain.preview(this);
+            }
+            drain.run(question, confirmation, options, false);
+            return end.applyAsInt(drain);
+        }
+
+        /** For questions. */
+        final String label(final NodeRow node) {
+            return "node " + named.with(node.node());
+        }
+    }
+
+    /** Forgets a node. */
+    @Command(
+            name = "remove",
+            description = "Remove a node: wait until its chunks are emptied or rebuilt, and forget all.")
+    static final class Remove extends OneNode {
+        @Override
+        int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
+            final int id = node.node();
+            final String question =
+                    "Forget " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
+            return drain(operator, fleet, chunks, question, drain -> forget(operator, fleet, id, chunks, drain));
+        }
+
+        private int forget(
+                final BlockingOperator operator,
+                final Fleet fleet,
+                final int id,
+                final List<ChunkRow> chunks,
+                final Drain drain) {
+            if (!drain.isDone()) {
+                return tell(
+                        drain.outcome(), drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id));
+            }
+            return tell(
+                    operator.command(() -> operator.client().removeNode(id)),
+                    "node " + id + " is forgotten"
+                            + (chunks.isEmpty()
+                                    ? ""
+                                    : " with its chunks: " + fleet.nodeName(id) + " may be switched off now"),
+                    drain.json("node", id));
+        }
+    }
+
+    /** Forgets the chunks of a node, and keeps the node. */
+    @Command(
+            name = "replace",
+            description =
+                    "Replace a machine: wait until its chunks are emptied or rebuilt, and forget them. The node keeps"
+                            + " its id, name and place for the new machine at the same address.")
+    static final class Replace extends OneNode {
+        @Option(
+                names = "--up-to",
+                paramLabel = "CHUNK",
+                description =
+                        "Id of the old machine's newest chunk; later ones stay. Needed where that machine still works.")
+        private @Nullable Integer upTo;
+
+        @Override
+        int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
+            final int id = node.node();
+            final List<ChunkRow> old = ofOldMachine(chunks, fleet.nodeName(id));
+            final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
+            final String kept = "what joined later is taken for the new machine, and stays: " + Drain.names(staying);
+            final String question = "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
+                    + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
+            final String done = staying.isEmpty()
+                    ? "node " + id
+                            + " has no chunks any more: the old machine may be switched off now, and the new one is"
+                            + " awaited at " + node.dataIp() + ", with empty disks"
+                    : "node " + id + " is rid of its old chunks; " + kept;
+            return drain(
+                    operator,
+                    fleet,
+                    old,
+                    question,
+                    drain -> tell(
+                            drain.outcome(),
+                            drain.isDone() ? done : drain.unfinished("node " + id + " is not empty yet"),
+                            drain.json("node", id)));
+        }
+
+        /**
+         * Nothing tells a working machine from its successor, and a command may be run twice: so chunks that work and are in use go only where the operator
+         * names them. Ids are never given again, which makes the same command harmless after its end.
+         */
+        private List<ChunkRow> ofOldMachine(final List<ChunkRow> chunks, final String name) {
+            if (chunks.isEmpty()) {
+                return chunks;
+            }
+            final Integer last = upTo;
+            final List<ChunkRow> old = chunks.stream()
+                    .takeWhile(chunk -> last == null ? isGoing(chunk) : chunk.chunk() <= last)
+                    .toList();
+            final String all = "stowage node replace " + name + " --up-to "
+                    + chunks.getLast().chunk();
+            if (last == null && chunks.stream().skip(old.size()).anyMatch(Replace::isGoing)) {
+                throw new ToolException("nothing was done: " + name + " has " + Drain.names(chunks)
+                        + ", of which some work. To empty all: '" + all + "'; for one disk: 'stowage chunk replace'");
+            }
+            if (old.isEmpty()) {
+                throw new ToolException("nothing to do: " + name + " has only " + Drain.names(chunks)
+                        + (last == null ? ", working and in use" : ", newer than chunk " + last)
+                        + ". To empty this machine: '" + all + "'");
+            }
+            return old;
+        }
+
+        private static boolean isGoing(final ChunkRow chunk) {
+            return FleetSearch.isDead(chunk) || chunk.adminState() != AdminState.IN_USE;
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.codecs.StopMode;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.connect.ClientCommand;
+import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.connect.Steering;
+import io.stowage.tools.drain.NodeChoice;
+import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.node.stop.StopCheck.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Asks before nodes are switched off. */
+@Command(
+        name = "may-stop",
+        description = {
+            "Tell whether all data stays readable if these nodes stop now, all at once. Changes nothing without --hold.",
+            "Ends with 0 for yes, 4 for no, and 5 if that is not known; it then names the extent managers that have not counted."
+        })
+public final class MayStop extends ClientCommand {
+    @Mixin
+    private NodeChoice nodes = new NodeChoice();
+
+    @Option(
+            names = "--hold",
+            paramLabel = "TIME",
+            converter = OptionFigures.Minutes.class,
+            description =
+                    "With a yes, keep the cluster's stop lock and the nodes in maintenance for this long, as in 30m."
+                            + " 'node unlock' ends it.")
+    private @Nullable Double holdMinutes;
+
+    @Option(names = "--lock", paramLabel = "ID", description = "With --hold: extend the hold that printed this id.")
+    private @Nullable String lockId;
+
+    @Option(names = "--json", description = "JSON for programs.")
+    private boolean json;
+
+    private long holdMs;
+
+    @Override
+    protected void check() {
+        nodes.require(spec());
+        if (holdMinutes != null) {
+            holdMs = StopSession.holdMs(spec(), holdMinutes);
+        } else if (lockId != null) {
+            throw new ParameterException(spec().commandLine(), "--lock needs --hold TIME");
+        }
+    }
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        if (holdMs > 0) {
+            Steering.requireStopLock(operator, "--hold");
+        }
+        Steering.require(operator, "the check before a stop");
+        final StopSet set = nodes.stopSet(operator);
+        final int level = operator.rules().level();
+        final Quorum quorum = Quorum.of(operator, connection());
+        final List<String> cautions = Stream.concat(quorum.loss(set).stream(), quorum.doubt().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (level < RulesLevel.V0_4) {
+            return print(StopReport.inferred(operator, set).withCautions(cautions), set, "");
+        }
+        try (Running running = Running.until(null, spec().commandLine())) {
+            if (holdMs == 0) {
+                final StopSession session = StopSession.forChecks(operator, running);
+                session.lock().map(StopSession::describe).ifPresent(cautions::add);
+                return print(ask(session, set).withCautions(cautions), set, "");
+            }
+            final StopSession session =
+                    new StopSession(operator, running, "node may-stop --hold", holdMs, StopSession.FAILOVER_MS);
+            final StopReport report = lockId == null ? hold(session, set, quorum) : extend(session, set, lockId);
+            return print(report.withCautions(cautions), set, session.isHolding() ? session.id() : "");
+        }
+    }
+
+    private static StopReport ask(final StopSession session, final StopSet set) {
+        try {
+            return session.ask(StopMode.CHECK, set).orElseGet(() -> session.call(state -> inferred(state, set)));
+        } finally {
+            session.release();
+        }
+    }
+
+    /** Sums assume that every extent survives one node, which reports may disprove. */
+    private static StopReport inferred(final BlockingOperator state, final StopSet set) {
+        final String busy = "too many checks are running, so the extent managers were not asked";
+        final StopReport report = StopReport.inferred(state, set);
+        if (report.answer() == Answer.YES
+                && state.safety().spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
+            final List<String> reasons = List.of("some extents depend on a single node", busy);
+            return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), List.of(), List.of(), false);
+        }
+        return report.withCautions(List.of(busy));
+    }
+
+    private static StopReport hold(final StopSession session, final StopSet set, final Quorum quorum) {
+        quorum.loss(set).ifPresent(loss -> {
+            throw new ToolException("nothing is held: " + loss + "; stop fewer nodes at a time");
+        });
+        boolean isKept = false;
+        try {
+            final StopReport report = session.ask(StopMode.HOLD, set).orElseThrow();
+            isKept = report.answer() == Answer.YES;
+            return report;
+        } finally {
+            if (!isKept) {
+                session.release();
+            }
+        }
+    }
+
+    /** The nodes may be down already, so the hold stays whatever the answer is now. */
+    private static StopReport extend(final StopSession session, final StopSet set, final String id) {
+        final StopLock lock = Unlock.find(session.lock(), id);
+        if (!set.isHeldBy(lock)) {
+            throw new ToolException("lock " + id + " holds other nodes; name the same nodes, or end it with"
+                    + " 'stowage node unlock " + id + "'");
+        }
+        session.adopt(lock);
+        return session.ask(StopMode.HOLD, set).orElseThrow();
+    }
+
+    /** @param lock id of the lock that holds the nodes; empty: none. */
+    private int print(final StopReport report, final StopSet set, final String lock) {
+        if (json) {
+            final Map<String, @Nullable Object> object = report.json(set);
+            object.put("held", !lock.isEmpty());
+            object.put("lock", lock);
+            terminal().line(Json.line(object));
+        } else {
+            final Lines lines = text(report, set.names());
+            if (!lock.isEmpty()) {
+                lines.add("held", "in maintenance until " + StopSession.deadline(holdMs))
+                        .add("extend", "the same command with --lock " + lock)
+                        .add("end", "stowage node unlock " + lock);
+            }
+            terminal().line(lines.text());
+        }
+        terminal().flush();
+        return report.exitCode();
+    }
+
+    private static Lines text(final StopReport report, final String names) {
+        final Lines lines = new Lines();
+        final String drain = "empty them first with 'stowage node drain'";
+        switch (report.answer()) {
+            case YES ->
+                lines.add("yes", "all data stays readable without " + names).add("because", report.reasons());
+            case NO ->
+                lines.add("no", "data cannot be read without " + names)
+                        .add("because", report.reasons())
+                        .add("helps", "stop fewer nodes, or " + drain);
+            case NOT_KNOWN ->
+                lines.add("not known", "whether all data stays readable without " + names)
+                        .add("because", report.reasons())
+                        .add(
+                                "ask",
+                                report.toAsk().isEmpty()
+                                        ? ""
+                                        : "extent manager "
+                                                + Lines.some(report.toAsk().stream()
+                                                        .map(Integer::toUnsignedString)
+                                                        .toList()))
+                        .add("helps", "stop one node at a time while 'stowage health' finds nothing, or " + drain);
+        }
+        return lines.add("caution", report.cautions());
+    }
+}

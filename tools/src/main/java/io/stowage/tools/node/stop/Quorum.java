@@ -1,0 +1,147 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.MemberRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Text;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.tools.drain.StopSet;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Whether Stowage's own members keep a majority without some nodes. The replicated state does not say where members run, so a member counts as on the node
+ * whose data IP or host name it has. Its {@code cluster.node} setting is not visible from here.
+ *
+ * @param members   none for a standalone server, and where they are not known.
+ * @param isCluster false for a standalone server.
+ */
+record Quorum(List<Member> members, boolean isCluster) {
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+
+    /**
+     * One member.
+     *
+     * @param name  for people.
+     * @param nodes ids of the nodes that it may run on.
+     */
+    record Member(String name, Set<Integer> nodes, boolean isUp) {}
+
+    /** Contacts every member, which takes seconds if one is down. */
+    static Quorum of(final BlockingOperator operator, final ServerConnection connection) {
+        if (operator.leaderMember() == MemberAnswer.NONE) {
+            return new Quorum(List.of(), false);
+        }
+        final List<NodeRow> nodes = operator.nodes();
+        final List<TlsEndpoint> listeners = connection.tlsEndpoints();
+        if (!listeners.isEmpty()) {
+            // Over TLS only the members that the command line names are known, and a single name may be a load
+            // balancer.
+            return new Quorum(
+                    listeners.stream()
+                            .filter(_ -> listeners.size() > 1)
+                            .map(each -> new Member(each.toString(), nodesAt(each.host(), nodes), accepts(each)))
+                            .toList(),
+                    true);
+        }
+        final Map<Integer, String> moved = operator.memberList().rows().stream()
+                .filter(row -> !row.host().isEmpty())
+                .collect(Collectors.toMap(MemberRow::member, MemberRow::host));
+        return new Quorum(
+                connection.rollCall(moved).stream()
+                        .map(each -> new Member(
+                                "member " + each.member(),
+                                nodesAt(moved.getOrDefault(each.member(), hostOf(each.endpoint())), nodes),
+                                each.isHeard()))
+                        .toList(),
+                true);
+    }
+
+    private static String hostOf(final String endpoint) {
+        return endpoint.replaceFirst(":\\d+$", "").replaceAll("^\\[|]$", "");
+    }
+
+    static Set<Integer> nodesAt(final String host, final List<NodeRow> nodes) {
+        final List<String> names =
+                new ArrayList<>(List.of(host, host.replaceFirst("^([^.]*[a-zA-Z][^.]*)\\..*", "$1")));
+        try {
+            Stream.of(InetAddress.getAllByName(host)).forEach(address -> names.add(address.getHostAddress()));
+        } catch (final UnknownHostException unresolved) {
+            // Its name may still be that of a node.
+        }
+        return names.stream()
+                .flatMap(name -> FleetSearch.called(nodes, name).stream())
+                .map(NodeRow::node)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean accepts(final TlsEndpoint listener) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(listener.host(), listener.port()), CONNECT_TIMEOUT_MS);
+            return true;
+        } catch (final IOException down) {
+            return false;
+        }
+    }
+
+    /** The same members, all of them running. */
+    Quorum allUp() {
+        return new Quorum(
+                members.stream()
+                        .map(each -> new Member(each.name(), each.nodes(), true))
+                        .toList(),
+                isCluster);
+    }
+
+    /** Why the cluster would stop serving without these nodes; empty if it would not, as far as is known. */
+    Optional<String> loss(final StopSet set) {
+        final List<String> stopping = names(each -> isIn(each, set));
+        final List<String> down = names(each -> !each.isUp() && !isIn(each, set));
+        if (stopping.isEmpty() || members.size() - stopping.size() - down.size() > members.size() / 2) {
+            return Optional.empty();
+        }
+        return Optional.of("Stowage would lose the majority of its " + Text.count(members.size(), "member")
+                + " (on these nodes: " + Lines.some(stopping)
+                + (down.isEmpty() ? "" : "; already down: " + Lines.some(down)) + ')');
+    }
+
+    /** What is not known about the members. */
+    Optional<String> doubt() {
+        if (isCluster && members.isEmpty()) {
+            return Optional.of("it is not known where Stowage's members run; name all of them in --connect");
+        }
+        final List<String> unmatched = names(each -> each.nodes().isEmpty());
+        return unmatched.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no node has the address or name of " + Lines.some(unmatched)
+                        + "; if they run on storage nodes, check yourself that a majority stays up");
+    }
+
+    /** The members that answer. */
+    List<String> up() {
+        return names(Member::isUp);
+    }
+
+    private static boolean isIn(final Member member, final StopSet set) {
+        return set.nodes().stream().anyMatch(node -> member.nodes().contains(node.node()));
+    }
+
+    private List<String> names(final Predicate<Member> which) {
+        return members.stream().filter(which).map(Member::name).toList();
+    }
+}

@@ -1,0 +1,282 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.node.stop.RollLog.Event;
+import io.stowage.tools.node.stop.StopCheck.Answer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Restarts one group of nodes after the other, and keeps the stop lock throughout. Every wait renews the lock, and ends the roll if it was lost. */
+final class Roll {
+    /** What the lock shows after a failure. Only then may another process take it over. */
+    static final String STOPPED = "node roll (stopped)";
+
+    private static final long FIRST_PAUSE_MS = 50;
+    private static final long LONGEST_PAUSE_MS = 2_000;
+
+    private final StopSession session;
+    private final Supplier<Quorum> members;
+    private final RollOptions options;
+    private final RollLog log;
+
+    /** The nodes of the current group. */
+    private StopSet set = StopSet.EMPTY;
+
+    private int failureStatus = ExitCode.FAILED;
+    private boolean wasHopeless;
+
+    Roll(final StopSession session, final Supplier<Quorum> members, final RollOptions options, final RollLog log) {
+        this.session = session;
+        this.members = members;
+        this.options = options;
+        this.log = log;
+    }
+
+    /**
+     * Returns the exit status.
+     *
+     * @param all       the groups of the cluster.
+     * @param isResumed whether it may take over the hold that a stopped roll of this user has kept.
+     */
+    int run(final List<RollGroup> groups, final List<RollGroup> all, final boolean isResumed) {
+        boolean isHeld = isResumed && adopt(groups.getFirst());
+        // Outside the try block: a refusal of the lock leaves nothing to clean up or to resume.
+        long releasedMs = isHeld ? 0 : endHold();
+        int next = 0;
+        RollGroup group = groups.getFirst();
+        try {
+            if (!isHeld) {
+                awaitRedundancy(group, releasedMs);
+            }
+            while (next < groups.size()) {
+                group = groups.get(next);
+                restart(group, isHeld);
+                isHeld = false;
+                next++;
+                releasedMs = endHold();
+                awaitRedundancy(group, releasedMs);
+                log.print(Event.DONE, group, "done (" + next + " of " + groups.size() + ')');
+            }
+        } catch (final ToolException | StowageException failure) {
+            stop(group, failure, next < groups.size() ? groups.get(next).reference(all) : "");
+            return failureStatus;
+        }
+        log.print(Event.FINISHED, null, "the roll is complete" + release());
+        return ExitCode.OK;
+    }
+
+    /** Takes over the lock of a stopped roll. Returns whether it still holds this group. */
+    private boolean adopt(final RollGroup group) {
+        final StopLock lock = session.lock().orElse(null);
+        if (lock == null || !lock.holder().equals(StopSession.holder(STOPPED))) {
+            return false;
+        }
+        session.adopt(lock);
+        set = session.call(group::stopSet);
+        return set.isHeldBy(lock);
+    }
+
+    /** Keeps only the lock. Returns the server's time just before. */
+    private long endHold() {
+        final long nowMs = serverTimeMs();
+        session.send(StopMode.LOCK, StopSet.EMPTY);
+        return nowMs;
+    }
+
+    private void awaitRedundancy(final RollGroup group, final long sinceMs) {
+        await(group, () -> {
+            session.send(StopMode.LOCK, StopSet.EMPTY);
+            return session.call(state -> RollWaits.redundancy(state, sinceMs));
+        });
+    }
+
+    private void restart(final RollGroup group, final boolean isResumed) {
+        final List<String> membersUp = new ArrayList<>();
+        wasHopeless = false;
+        await(group, () -> hold(group, isResumed, membersUp));
+        // A chunk that was down before cannot be expected back, unless an earlier attempt has stopped it.
+        final List<ChunkRow> before = set.chunks(session.call(Fleet::of)).stream()
+                .filter(chunk -> isResumed ? chunk.health() != Health.LOST : !FleetSearch.isDead(chunk))
+                .toList();
+        runCommand(group);
+        final long endedMs = serverTimeMs();
+        final Map<Integer, Long> firstHeardMs = new HashMap<>();
+        await(group, () -> {
+            renewHold();
+            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, firstHeardMs, options.evidence())
+                    .or(() -> missingMembers(membersUp));
+        });
+        log.print(Event.BACK, group, Text.count(before.size(), "chunk") + " back in service");
+    }
+
+    /** One attempt to get a confirmed hold with a yes. */
+    private Optional<String> hold(final RollGroup group, final boolean isResumed, final List<String> membersUp) {
+        // The nodes of a kept hold may be down, and must stay in maintenance.
+        final boolean keepsHold = isResumed && session.isHolding();
+        if (!keepsHold) {
+            set = session.call(group::stopSet);
+            final StopReport report = session.ask(StopMode.LOCK, set).orElseThrow();
+            requireHope(report);
+            final Optional<String> wait = session.call(state -> RollWaits.approval(state, report));
+            if (wait.isPresent()) {
+                return wait;
+            }
+        }
+        final Quorum quorum = members.get();
+        if (quorum.loss(set).isPresent()) {
+            session.send(keepsHold ? StopMode.HOLD : StopMode.LOCK, set);
+            return quorum.loss(set).map(loss -> "members: " + loss);
+        }
+        membersUp.clear();
+        membersUp.addAll(quorum.up());
+        final StopReport report = session.ask(StopMode.HOLD, set).orElseThrow();
+        final boolean isUnchanged = session.call(group::stopSet).ids().equals(set.ids());
+        if (report.answer() == Answer.YES && isUnchanged) {
+            log.print(Event.HELD, group, "holding " + set.names() + "; running the command", "nodes", set.ids());
+            report.cautions().forEach(caution -> log.print(Event.CAUTION, group, caution));
+            return Optional.empty();
+        }
+        if (!keepsHold || !isUnchanged) {
+            session.send(StopMode.LOCK, set);
+        }
+        return Optional.of(isUnchanged ? "a yes: " + report.summary() : "a stable set of nodes");
+    }
+
+    /** A repair may end between the answer and the look at the state, so it takes two hopeless answers in a row. */
+    private void requireHope(final StopReport report) {
+        final boolean isHopeless = session.call(state -> RollWaits.isHopeless(state, report, set));
+        if (isHopeless && wasHopeless) {
+            failureStatus = report.exitCode();
+            throw new ToolException(
+                    (report.answer() == Answer.NO ? "it may not stop" : "it is not known whether it may stop")
+                            + ", and waiting will not change that: " + report.summary()
+                            + ". Roll in smaller groups, as with --by node, or spread the data wider");
+        }
+        wasHopeless = isHopeless;
+    }
+
+    private void runCommand(final RollGroup group) {
+        final long startNs = System.nanoTime();
+        boolean hasWarned = false;
+        renewHold();
+        try (RollProcess process = new RollProcess(options.command(), group, set)) {
+            for (long pauseMs = FIRST_PAUSE_MS; process.exitStatus().isEmpty(); pauseMs = longer(pauseMs)) {
+                if (elapsedMs(startNs) > options.runMs()) {
+                    throw new ToolException("the command was terminated after " + Text.duration(options.runMs()));
+                }
+                session.pause(pauseMs);
+                if (renewHold().answer() == StopAnswer.NO && !hasWarned) {
+                    hasWarned = true;
+                    log.print(Event.CAUTION, group, "after another fault, some data now depends on these nodes");
+                }
+            }
+            final int status = process.exitStatus().orElseThrow();
+            if (status != 0) {
+                throw new ToolException("the command failed with exit status " + status);
+            }
+        }
+        log.print(Event.RAN, group, "the command has ended");
+    }
+
+    private StopResult renewHold() {
+        // An operator who ends the maintenance of a held node takes it out of the set; a renewal would begin a new
+        // hold.
+        final int held = session.lock().map(StopLock::nodes).orElse(0);
+        final StopResult result = session.send(StopMode.HOLD, set);
+        if (!result.held() || held != set.nodes().size()) {
+            throw new ToolException("the hold was lost: the nodes of the group or their maintenance have changed");
+        }
+        return result;
+    }
+
+    private Optional<String> missingMembers(final List<String> expected) {
+        final List<String> missing = new ArrayList<>(expected);
+        missing.removeAll(members.get().up());
+        return missing.isEmpty() ? Optional.empty() : Optional.of("Stowage's members: " + Lines.some(missing));
+    }
+
+    private void await(final RollGroup group, final Supplier<Optional<String>> obstacle) {
+        final long startNs = System.nanoTime();
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = longer(pauseMs)) {
+            session.pause(0);
+            final String what = obstacle.get().orElse(null);
+            if (what == null) {
+                return;
+            } else if (elapsedMs(startNs) > options.waitMs()) {
+                throw new ToolException("timed out after " + Text.duration(options.waitMs()) + " waiting for " + what);
+            }
+            log.waiting(group, what);
+            session.pause(pauseMs);
+        }
+    }
+
+    /** Keeps a hold, whose nodes may be down, and otherwise releases the lock. */
+    private void stop(final RollGroup group, final RuntimeException failure, final String resumeFrom) {
+        final String state = session.isHolding() ? keepHold() : release();
+        log.print(
+                Event.STOPPED,
+                group,
+                "the roll stopped at " + group + ": " + failure.getMessage() + state
+                        + (resumeFrom.isEmpty()
+                                ? ". The command has run for every group"
+                                : ". To resume, repeat the command with --from " + quoted(resumeFrom)),
+                "resumeFrom",
+                resumeFrom,
+                "lock",
+                session.isHolding() ? session.id() : "");
+    }
+
+    private String keepHold() {
+        try {
+            session.rename(STOPPED);
+            session.send(StopMode.HOLD, set);
+        } catch (final ToolException | StowageException failure) {
+            return session.isHolding()
+                    ? ". The hold could not be renewed; end it with 'stowage node unlock " + session.id()
+                            + "' before you resume"
+                    : "";
+        }
+        return ". Its nodes stay in maintenance until " + StopSession.deadline(options.holdMs())
+                + ", or until 'stowage node unlock " + session.id() + "'";
+    }
+
+    private String release() {
+        return session.release()
+                ? ""
+                : ". The lock could not be released; do that with 'stowage node unlock " + session.id() + "'";
+    }
+
+    private static String quoted(final String word) {
+        return word.matches("\\w[\\w./:-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    private long serverTimeMs() {
+        return session.call(state -> state.status().timeMs());
+    }
+
+    private static long longer(final long pauseMs) {
+        return Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    }
+
+    private static long elapsedMs(final long startNs) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+}

@@ -1,0 +1,126 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.DomainLevel;
+import io.stowage.codecs.StopMode;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.ToolException;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.connect.ClientCommand;
+import io.stowage.tools.connect.Steering;
+import io.stowage.tools.drain.StopSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Reboots or upgrades a whole cluster. */
+@Command(
+        name = "roll",
+        description = {
+            "Run a command that restarts nodes for one rack after the other, each only while all data stays readable without it.",
+            "Holds the stop lock throughout. Ends with 4 or 5 if a group can never get a yes, as may-stop does, and with 1 after any other failure."
+        })
+public final class RollCommand extends ClientCommand {
+    /** The values of {@code --by}. */
+    enum By {
+        NODE,
+        BRICK,
+        RACK,
+        ZONE
+    }
+
+    @Option(
+            names = "--by",
+            required = true,
+            paramLabel = "node|brick|rack|zone",
+            description = "Which nodes stop together. Groups go in the order of their names.")
+    private By by = By.RACK;
+
+    @Mixin
+    private RollOptions options = new RollOptions();
+
+    @Option(
+            names = "--from",
+            paramLabel = "GROUP",
+            description = "Begin with this group, and take over the hold that your stopped roll has kept.")
+    private @Nullable String from;
+
+    @Option(names = "--dry-run", description = "List the groups, and whether each may stop now. Takes no lock.")
+    private boolean isDryRun;
+
+    @Option(names = "--json", description = "JSON for programs, one object a line.")
+    private boolean json;
+
+    @Override
+    protected void check() {
+        options.check(spec(), !isDryRun);
+    }
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        Steering.requireStopLock(operator, "a roll");
+        final List<RollGroup> all = RollGroup.all(operator.nodes(), DomainLevel.valueOf(by.name()));
+        if (all.isEmpty()) {
+            throw new ToolException("the cluster has no nodes");
+        }
+        final List<RollGroup> groups = from == null ? all : RollGroup.from(all, from.strip());
+        final Quorum quorum = Quorum.of(operator, connection());
+        for (final RollGroup group : quorum.isCluster() ? groups : List.<RollGroup>of()) {
+            quorum.allUp().loss(group.stopSet(operator)).ifPresent(loss -> {
+                throw new ToolException("nothing was done: without " + group + ", " + loss
+                        + "; roll in smaller groups, or move members");
+            });
+        }
+        final RollLog log = new RollLog(terminal(), json);
+        quorum.doubt().ifPresent(doubt -> log.print(RollLog.Event.CAUTION, null, doubt));
+        try (Running running = Running.until(null, spec().commandLine())) {
+            if (isDryRun) {
+                return preview(StopSession.forChecks(operator, running), groups, quorum);
+            }
+            // The process id makes the holder differ from that of a second process that resumes the same roll.
+            final String command = "node roll, pid " + ProcessHandle.current().pid();
+            final StopSession session = new StopSession(operator, running, command, options.holdMs(), options.holdMs());
+            return new Roll(session, () -> session.call(state -> Quorum.of(state, connection())), options, log)
+                    .run(groups, all, from != null);
+        }
+    }
+
+    /** Returns the exit status of may-stop for the worst answer. */
+    private int preview(final StopSession session, final List<RollGroup> groups, final Quorum quorum) {
+        int status = ExitCode.OK;
+        try {
+            for (final RollGroup group : groups) {
+                final StopSet set = session.call(group::stopSet);
+                final StopReport report = session.ask(StopMode.CHECK, set)
+                        .orElseThrow(() -> new ToolException("too many stop checks are running; try again"))
+                        .withCautions(quorum.loss(set).stream().toList());
+                terminal().line(json ? json(group, set, report) : text(group, set, report));
+                terminal().flush();
+                status = status == ExitCode.NO || report.exitCode() == ExitCode.OK ? status : report.exitCode();
+            }
+        } finally {
+            session.release();
+        }
+        return status;
+    }
+
+    private static String json(final RollGroup group, final StopSet set, final StopReport report) {
+        final Map<String, @Nullable Object> object = Json.object("group", group.name());
+        object.putAll(report.json(set));
+        return Json.line(object);
+    }
+
+    private static String text(final RollGroup group, final StopSet set, final StopReport report) {
+        return new Lines()
+                .add(report.answer().name().toLowerCase(Locale.ROOT).replace('_', ' '), group + ": " + set.names())
+                .add("because", report.exitCode() == ExitCode.OK ? List.of() : report.reasons())
+                .add("caution", report.cautions())
+                .text();
+    }
+}

@@ -1,0 +1,143 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.SpreadReportState;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.node.stop.StopCheck.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What a roll waits for. Each method returns it as a phrase that follows "waiting for", or nothing if the roll may go on. */
+final class RollWaits {
+    /** What shows that a chunk is back. Its health does not: a killed daemon counts as healthy until its session times out. */
+    enum Evidence {
+        /** A new incarnation, and a keepalive after the command. */
+        RESTART,
+        /** A keepalive after the command. */
+        KEEPALIVE
+    }
+
+    private RollWaits() {}
+
+    /**
+     * The return of some chunks.
+     *
+     * @param before  the chunks before the command.
+     * @param endedMs server time after the command.
+     * @param firstHeardMs by chunk, the first keepalive that is dated later; filled from call to call. The server dates a keepalive by its next tick, so only a
+     *                     further one is known to have been sent after the command.
+     */
+    static Optional<String> chunks(
+            final Fleet fleet,
+            final List<ChunkRow> before,
+            final long endedMs,
+            final Map<Integer, Long> firstHeardMs,
+            final Evidence evidence) {
+        final List<String> missing = new ArrayList<>();
+        for (final ChunkRow was : before) {
+            final ChunkRow chunk = fleet.find(was.chunk());
+            if (chunk != null && chunk.lastKeepAliveMs() > endedMs) {
+                firstHeardMs.putIfAbsent(was.chunk(), chunk.lastKeepAliveMs());
+            }
+            final String lack =
+                    chunk == null ? "" : lack(was, chunk, firstHeardMs.getOrDefault(was.chunk(), endedMs), evidence);
+            if (!lack.isEmpty()) {
+                missing.add(fleet.name(was) + " (" + lack + ')');
+            }
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of("chunks " + Lines.some(missing));
+    }
+
+    private static String lack(final ChunkRow was, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
+        if (FleetSearch.isDead(chunk)) {
+            return "down";
+        } else if (evidence == Evidence.RESTART && chunk.incarnation() == was.incarnation()) {
+            return "not restarted";
+        } else if (chunk.lastKeepAliveMs() <= afterMs) {
+            return "no keepalive yet";
+        }
+        return chunk.health() == Health.HEALTHY || chunk.health() == was.health() ? "" : "not healthy";
+    }
+
+    /** Full redundancy, by what every extent manager with data has sent after a server time. */
+    static Optional<String> redundancy(final BlockingQueries state, final long sinceMs) {
+        // Read before the ages, so that a report can only seem older than it is.
+        final long nowMs = state.status().timeMs();
+        final Map<Integer, Long> lastSeenMs =
+                state.ems().stream().collect(Collectors.toMap(EmRow::em, EmRow::lastSeenMs));
+        final List<Integer> uncounted = new ArrayList<>();
+        for (final SpreadReporterRow row : state.safety().reporters()) {
+            if (row.state() == SpreadReportState.NOT_SUPPORTED) {
+                uncounted.add(row.em());
+                if (lastSeenMs.getOrDefault(row.em(), 0L) < sinceMs) {
+                    return Optional.of("a heartbeat of " + StopReport.name(row.em()));
+                }
+            } else if (row.state() != SpreadReportState.NO_DATA
+                    && (row.state() != SpreadReportState.CURRENT || nowMs - row.ageMs() < sinceMs)) {
+                return Optional.of("a spread report of " + StopReport.name(row.em()));
+            }
+        }
+        final List<SpreadRow> spread = state.safety().spread();
+        final long degraded = spread.stream().mapToLong(SpreadRow::degraded).sum();
+        if (degraded > 0) {
+            return Optional.of("the repair of " + Text.count(degraded, "degraded extent"));
+        } else if (uncounted.isEmpty()) {
+            return spread.stream().allMatch(SpreadRow::known) ? Optional.empty() : Optional.of("spread reports");
+        }
+        final Set<Integer> incomplete = StopCheck.degradedEms(state, state.troubles());
+        return uncounted.stream()
+                .filter(incomplete::contains)
+                .findFirst()
+                .map(em -> "the repair of missing or stale segments of " + StopReport.name(em));
+    }
+
+    /** A yes, and spread repair that would keep more copies in service. */
+    static Optional<String> approval(final BlockingQueries state, final StopReport report) {
+        final boolean isYes = report.answer() == Answer.YES;
+        if (isYes && !report.leavesLastCopies()) {
+            return Optional.empty();
+        }
+        final List<SpreadRow> poor = state.safety().spread().stream()
+                .filter(row -> row.movesWaiting() > 0 || (!isYes && row.movesRefused() > 0))
+                .toList();
+        if (poor.isEmpty()) {
+            return isYes ? Optional.empty() : Optional.of("a yes: " + report.summary());
+        }
+        final long extents = poor.stream()
+                .mapToLong(row -> row.movesWaiting() + row.movesRefused())
+                .sum();
+        return Optional.of("spread repair of " + Text.count(extents, "extent")
+                + switch (poor.getFirst().repair()) {
+                    case RUNNING -> "";
+                    case PAUSED -> ", which is paused ('stowage rebalance resume')";
+                    case TOPOLOGY_CHANGING -> ", which starts once the topology is stable for TOPOLOGY_STABLE_MS";
+                    default -> ", which makes no progress ('stowage rebalance status' shows why)";
+                }
+                + ": " + (isYes ? String.join("; ", report.cautions()) : report.summary()));
+    }
+
+    /** Whether nothing is under way that could turn an answer into a yes. */
+    static boolean isHopeless(final BlockingQueries state, final StopReport report, final StopSet set) {
+        if (report.answer() != Answer.NO) {
+            return report.answer() == Answer.NOT_KNOWN && report.hasLastingDoubt();
+        }
+        final Set<Integer> stopping = Set.copyOf(set.ids());
+        return state.safety().reporters().stream().noneMatch(row -> row.state() == SpreadReportState.OUTDATED)
+                && state.safety().spread().stream()
+                        .allMatch(row -> row.degraded() + row.movesWaiting() + row.movesRefused() == 0)
+                && state.nodes().stream().noneMatch(node -> node.maintenance() && !stopping.contains(node.node()));
+    }
+}

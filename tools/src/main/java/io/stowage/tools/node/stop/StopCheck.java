@@ -1,0 +1,247 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HolderRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.MoverRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Holdouts;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MinSpread;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Whether all data stays readable without some chunks, where the extent managers are not asked. The server knows no extents: only how many segments stand where, how wide extents are, and that no two segments of
+ * one share a node. Yes and no follow from that, or are not said.
+ */
+public final class StopCheck {
+    /** Scripts rely on the names. */
+    public enum Answer {
+        YES,
+        NO,
+        NOT_KNOWN
+    }
+
+    private static final Set<TroubleKind> UNCOUNTED =
+            EnumSet.of(TroubleKind.REPORT_REFUSED, TroubleKind.REPORT_OUTDATED);
+    private static final Set<TroubleKind> DEGRADED =
+            EnumSet.of(TroubleKind.SEGMENTS_STALE, TroubleKind.SEGMENTS_GONE, TroubleKind.DATA_LOST);
+
+    private final Fleet fleet;
+    private final Set<Integer> stopping;
+    private final boolean isByNode;
+    private final List<TroubleRow> troubles;
+    private final Set<String> proofs = new LinkedHashSet<>();
+    private final Set<String> doubts = new LinkedHashSet<>();
+    private final Set<Integer> toAsk = new TreeSet<>();
+    private final Map<Integer, List<HolderRow>> holders = new TreeMap<>();
+
+    private record PoolTier(int pool, Tier tier) {}
+
+    public StopCheck(final BlockingQueries state, final Fleet fleet, final List<ChunkRow> chunks) {
+        this.fleet = fleet;
+        // Nothing is read from a lost chunk as it is.
+        stopping = chunks.stream()
+                .filter(chunk -> chunk.health() != Health.LOST)
+                .map(ChunkRow::chunk)
+                .collect(Collectors.toCollection(TreeSet::new));
+        isByNode = MinSpread.isNode(state.config());
+        troubles = state.troubles();
+        checkCounts(state.emsThatOweReports());
+        final boolean isAllCounted = doubts.isEmpty();
+        stopping.forEach(chunk -> holders.put(chunk, state.holders(chunk)));
+        final List<LossRow> losses = state.worstLosses();
+        state.space().stream()
+                .filter(row -> fleet.find(row.chunk()) != null && Holdouts.holdsAnything(row))
+                .collect(Collectors.groupingBy(
+                        row -> new PoolTier(fleet.poolOf(row.chunk()), row.tier()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((place, rows) -> {
+                    checkSpread(place, rows);
+                    if (isAllCounted) {
+                        checkSums(place, rows, losses);
+                    }
+                });
+        checkHolders(state);
+    }
+
+    public Answer answer() {
+        if (!proofs.isEmpty()) {
+            return Answer.NO;
+        }
+        return doubts.isEmpty() ? Answer.YES : Answer.NOT_KNOWN;
+    }
+
+    public List<String> reasons() {
+        return switch (answer()) {
+            case NO -> List.copyOf(proofs);
+            case NOT_KNOWN -> List.copyOf(doubts);
+            case YES ->
+                List.of(
+                        holders.values().stream().allMatch(List::isEmpty)
+                                ? "nothing is read from there"
+                                : "each extent has one segment there at most, may lose one, and misses none");
+        };
+    }
+
+    /** The extent managers that know. */
+    public List<Integer> toAsk() {
+        return answer() == Answer.NOT_KNOWN ? List.copyOf(toAsk) : List.of();
+    }
+
+    private void checkCounts(final List<Integer> owing) {
+        Stream.concat(
+                        owing.stream(),
+                        troubles.stream()
+                                .filter(row -> UNCOUNTED.contains(row.kind()))
+                                .map(TroubleRow::subject))
+                .forEach(em -> doubt(em, "has no report in force, and may hold anything there"));
+        if (troubles.stream().anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.found() > 0)) {
+            doubts.add("the state is from a backup, and not all extent managers have reported since");
+        }
+    }
+
+    /** Each extent that can be read has a segment on a chunk that runs. With fewer such segments than extents, some have none. */
+    private void checkSums(final PoolTier place, final List<SpaceRow> rows, final List<LossRow> losses) {
+        final int widest = losses.stream()
+                .filter(loss -> loss.pool() == place.pool() && loss.tier() == place.tier())
+                .mapToInt(LossRow::widest)
+                .reduce(0, Math::max);
+        final long extents = widest == 0
+                ? 1
+                : Math.ceilDiv(rows.stream().mapToLong(SpaceRow::segments).sum(), widest);
+        final List<SpaceRow> running =
+                rows.stream().filter(row -> !FleetSearch.isDead(chunk(row))).toList();
+        final long now = running.stream().mapToLong(SpaceRow::segments).sum();
+        final long then = running.stream()
+                .filter(row -> !stopping.contains(row.chunk()))
+                .mapToLong(SpaceRow::segments)
+                .sum();
+        // A copy may have arrived that is not reported yet.
+        final boolean isCopying =
+                rows.stream().anyMatch(row -> !stopping.contains(row.chunk()) && row.thickRx() + row.thinRx() > 0);
+        if (!isCopying && then < now && then < extents && (then == 0 || now >= extents)) {
+            proofs.add(where(place)
+                    + (then == 0
+                            ? " has no segment on any other node that runs"
+                            : " has at least " + Text.count(extents, "extent") + ", and only "
+                                    + Text.count(then, "segment") + " on the other nodes that run"));
+        }
+    }
+
+    private void checkSpread(final PoolTier place, final List<SpaceRow> rows) {
+        final List<ChunkRow> going = rows.stream()
+                .filter(row -> stopping.contains(row.chunk()))
+                .map(this::chunk)
+                .toList();
+        final Set<Integer> nodes = going.stream().map(ChunkRow::node).collect(Collectors.toSet());
+        final List<String> away = rows.stream()
+                .map(this::chunk)
+                .filter(chunk -> !stopping.contains(chunk.chunk()) && isAway(chunk))
+                .map(chunk -> describeAway(fleet, chunk))
+                .toList();
+        final int before = doubts.size();
+        if (nodes.size() > 1) {
+            doubts.add(nodes.size() + " of these nodes hold data of " + where(place)
+                    + ", and an extent may have a segment on each");
+        } else if (!isByNode && going.size() > 1) {
+            doubts.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place)
+                    + " may stand on this node");
+        }
+        if (!going.isEmpty() && !away.isEmpty()) {
+            doubts.add(where(place) + " has data on other chunks that are not in service: " + Lines.some(away));
+        }
+        if (doubts.size() > before) {
+            going.forEach(
+                    chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> toAsk.add(row.em())));
+        }
+    }
+
+    static boolean isAway(final ChunkRow chunk) {
+        return chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE;
+    }
+
+    /** As in {@code n3:10201 (in maintenance)}. */
+    static String describeAway(final Fleet fleet, final ChunkRow chunk) {
+        final String health = switch (chunk.health()) {
+            case HEALTHY -> "";
+            case INITIALIZING -> "not heard yet";
+            case WARNING -> "faulty";
+            case DISCONNECTED -> "silent";
+            case LOST -> "lost";
+            default -> "in an unknown state";
+        };
+        final String isolation = switch (chunk.isolation()) {
+            case NONE -> "";
+            case MAINTENANCE -> "in maintenance";
+            default -> "isolated";
+        };
+        return fleet.name(chunk) + " (" + health + (health.isEmpty() || isolation.isEmpty() ? "" : " and ") + isolation
+                + ')';
+    }
+
+    /** The extent managers whose heartbeats report missing or stale segments. */
+    static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> troubles) {
+        final Set<Integer> degraded = new HashSet<>();
+        state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
+        state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
+        troubles.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
+        return degraded;
+    }
+
+    private void checkHolders(final BlockingQueries state) {
+        final Map<Integer, Integer> narrowest = new TreeMap<>();
+        holders.values().forEach(rows -> rows.forEach(row -> narrowest.merge(row.em(), row.narrowest(), Math::min)));
+        final Map<Integer, MoverRow> movers =
+                state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
+        final Set<Integer> degraded = degradedEms(state, troubles);
+        narrowest.forEach((em, width) -> {
+            final MoverRow mover = movers.get(em);
+            if (mover == null || mover.silentMs() > 0) {
+                doubt(em, "is silent, so what it misses is not known");
+            } else if (degraded.contains(em)) {
+                doubt(em, "has missing or stale segments");
+            } else if (width < 2) {
+                doubt(
+                        em,
+                        width == 0 ? "has not told how wide its extents are" : "may have extents of a single segment");
+            } else if (!mover.takesMoves()) {
+                // The only sign that its heartbeats are of a version which tells of both.
+                doubt(em, "takes no moves, and may be too old to tell of missing and stale segments");
+            }
+        });
+    }
+
+    private void doubt(final int em, final String why) {
+        doubts.add("extent manager " + Integer.toUnsignedString(em) + ' ' + why);
+        toAsk.add(em);
+    }
+
+    private ChunkRow chunk(final SpaceRow row) {
+        return FleetSearch.chunk(fleet, row.chunk());
+    }
+
+    private String where(final PoolTier place) {
+        return "pool " + fleet.poolName(place.pool()) + " (" + place.tier() + " tier)";
+    }
+}

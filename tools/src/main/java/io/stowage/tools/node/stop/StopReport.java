@@ -1,0 +1,189 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.SpreadReportState;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopBasis;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.common.status.Lines;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.node.stop.StopCheck.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to whether a set of nodes may stop, with its reasons for people.
+ *
+ * @param cautions    what an operator should know in spite of a yes.
+ * @param toAsk       the extent managers that would know, if the answer is not known.
+ * @param ems         what the server knows of each extent manager; none if it was not asked.
+ * @param awaitsCount the server has not waited for a count that is needed, and that is likely to arrive.
+ */
+record StopReport(
+        Answer answer,
+        List<String> reasons,
+        List<String> cautions,
+        List<Integer> toAsk,
+        List<StopResult.Em> ems,
+        boolean awaitsCount) {
+
+    /** From the sums of the space reports alone. */
+    static StopReport inferred(final BlockingQueries state, final StopSet set) {
+        final Fleet fleet = Fleet.of(state);
+        final StopCheck check = new StopCheck(state, fleet, set.chunks(fleet));
+        return new StopReport(check.answer(), check.reasons(), List.of(), check.toAsk(), List.of(), false);
+    }
+
+    /** From the server's answer, which must not be PENDING. */
+    static StopReport of(final BlockingQueries state, final StopSet set, final StopResult result) {
+        final List<StopResult.Em> ems = result.ems();
+        if (result.answer() == StopAnswer.NO) {
+            final List<String> reasons = describe(ems, em -> em.unreadable() > 0);
+            reasons.addAll(othersOutOfService(state, set));
+            return new StopReport(Answer.NO, reasons, List.of(), List.of(), ems, false);
+        }
+        // Refused reports are no part of the replicated state, so the server's answer ignores them.
+        final List<Integer> refused = state.troubles().stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
+                .map(TroubleRow::subject)
+                .filter(id -> ems.stream().noneMatch(em -> em.em() == id && em.basis() == StopBasis.COUNTED))
+                .toList();
+        if (result.answer() == StopAnswer.YES && refused.isEmpty()) {
+            return yes(ems);
+        }
+        final StopReport bySums = inferred(state, set);
+        if (result.answer() != StopAnswer.YES && bySums.answer() == Answer.NO) {
+            return new StopReport(Answer.NO, bySums.reasons(), List.of(), List.of(), ems, false);
+        }
+        final List<String> reasons = describe(ems, StopReport::isInDoubt);
+        refused.forEach(id -> reasons.add(name(id) + " may hold anything there: its last space report was refused"));
+        if (ems.stream().anyMatch(em -> em.basis() == StopBasis.OTHERS_UNAVAILABLE)) {
+            reasons.addAll(othersOutOfService(state, set));
+        }
+        final List<Integer> toAsk = Stream.concat(
+                        ems.stream().filter(StopReport::isInDoubt).map(StopResult.Em::em), refused.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        final boolean awaitsCount = result.answer() == StopAnswer.YES
+                && state.safety().reporters().stream()
+                        .anyMatch(row -> row.state() == SpreadReportState.CURRENT && refused.contains(row.em()));
+        return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), toAsk, ems, awaitsCount);
+    }
+
+    private static StopReport yes(final List<StopResult.Em> ems) {
+        final List<String> cautions = ems.stream()
+                .filter(em -> em.lastCopy() > 0)
+                .map(em -> name(em.em()) + " has " + Text.count(em.lastCopy(), "extent")
+                        + " that would be left without redundancy")
+                .toList();
+        final List<String> reasons = ems.isEmpty() ? List.of("nothing is read from there") : describe(ems, _ -> true);
+        return new StopReport(Answer.YES, reasons, cautions, List.of(), ems, false);
+    }
+
+    /** Whether only another placement of the data, or a newer extent manager, can remove the doubt. */
+    boolean hasLastingDoubt() {
+        return ems.stream()
+                .anyMatch(em -> em.basis() == StopBasis.SEVERAL_SEGMENTS
+                        || em.basis() == StopBasis.SINGLE_SEGMENTS
+                        || em.basis() == StopBasis.TOO_OLD);
+    }
+
+    boolean leavesLastCopies() {
+        return ems.stream().anyMatch(em -> em.lastCopy() > 0);
+    }
+
+    StopReport withCautions(final List<String> more) {
+        return new StopReport(
+                answer, reasons, Stream.concat(cautions.stream(), more.stream()).toList(), toAsk, ems, awaitsCount);
+    }
+
+    int exitCode() {
+        return switch (answer) {
+            case YES -> ExitCode.OK;
+            case NO -> ExitCode.NO;
+            case NOT_KNOWN -> ExitCode.NOT_KNOWN;
+        };
+    }
+
+    /** The reasons on one line. */
+    String summary() {
+        return String.join("; ", reasons.subList(0, Math.min(3, reasons.size())))
+                + (reasons.size() > 3 ? "; and " + (reasons.size() - 3) + " more" : "");
+    }
+
+    Map<String, @Nullable Object> json(final StopSet set) {
+        return Json.object(
+                "answer", answer,
+                "nodes", set.ids(),
+                "reasons", reasons,
+                "ask", toAsk,
+                "cautions", cautions,
+                "extentManagers", ems);
+    }
+
+    private static boolean isInDoubt(final StopResult.Em em) {
+        return em.basis() == StopBasis.COUNTED ? em.unverified() > 0 : em.basis() != StopBasis.INFERRED;
+    }
+
+    private static List<String> describe(final List<StopResult.Em> ems, final Predicate<StopResult.Em> which) {
+        return ems.stream()
+                .filter(which)
+                .map(em -> name(em.em()) + ' ' + finding(em))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static String finding(final StopResult.Em em) {
+        final String uncounted = "does not count its extents, and ";
+        return switch (em.basis()) {
+            case COUNTED -> count(em);
+            case INFERRED -> "has at most one segment of each extent there, may lose one, and misses none";
+            case AWAITED -> "has not answered in time";
+            case UNRESPONSIVE -> "is unresponsive";
+            case NO_SPACE_REPORT -> "has no current space report, and may hold anything there";
+            case TOO_OLD -> uncounted + "may be too old to report stale segments: it takes no moves";
+            case DEGRADED -> uncounted + "has missing or stale segments";
+            case SINGLE_SEGMENTS -> uncounted + "may have extents of a single segment";
+            case SEVERAL_SEGMENTS -> uncounted + "an extent may have several segments there";
+            case OTHERS_UNAVAILABLE -> uncounted + "has data on other chunks that are out of service";
+            default -> "is in a state that this version does not know";
+        };
+    }
+
+    private static String count(final StopResult.Em em) {
+        if (em.unreadable() > 0) {
+            return "has " + Text.count(em.unreadable(), "extent") + " that would become unreadable, such as extent "
+                    + em.example();
+        }
+        return em.unverified() > 0
+                ? "has " + Text.count(em.unverified(), "extent")
+                        + " that would depend on disks not verified since their restart"
+                : "has counted no extent that would become unreadable";
+    }
+
+    private static List<String> othersOutOfService(final BlockingQueries state, final StopSet set) {
+        final Fleet fleet = Fleet.of(state);
+        final Set<Integer> stopping = Set.copyOf(set.ids());
+        final List<String> others = fleet.chunks().stream()
+                .filter(chunk -> !stopping.contains(chunk.node()) && StopCheck.isAway(chunk))
+                .map(chunk -> StopCheck.describeAway(fleet, chunk))
+                .toList();
+        return others.isEmpty() ? List.of() : List.of("other chunks are out of service: " + Lines.some(others));
+    }
+
+    static String name(final int em) {
+        return "extent manager " + Integer.toUnsignedString(em);
+    }
+}

@@ -1,0 +1,269 @@
+package io.stowage.tools.node.stop;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.tools.cli.Progress;
+import io.stowage.tools.cli.Running;
+import io.stowage.tools.drain.StopSet;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * One owner of a stop check or of the stop lock. It repeats requests during a leader failover, and notices when it has lost the lock: the server would
+ * grant a free lock again without a word.
+ */
+final class StopSession {
+    /** How long a command without a hold to protect waits for a new leader. */
+    static final long FAILOVER_MS = 60_000;
+
+    /** Renewed with every request, so this is how long a killed command occupies one of the server's checks. */
+    private static final long CHECK_MS = 20_000;
+
+    private static final long MAX_HOLD_MS = TimeUnit.DAYS.toMillis(7);
+    private static final long MIN_HOLD_MS = 10_000;
+    private static final long FIRST_PAUSE_MS = 20;
+    private static final long LONGEST_PAUSE_MS = 1_000;
+
+    /** As long as the server waits for a count. */
+    private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final BlockingOperator operator;
+    private final Running running;
+    private final long durationMs;
+    private long patienceNs;
+    private long owner = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+    private String holder;
+    private boolean hasLock;
+    private boolean isHolding;
+
+    /** The holder that the lock may still show, because the request that replaces it has had no reply yet. */
+    private String formerHolder;
+
+    private boolean isInterrupted;
+
+    /**
+     * @param command    as other operators see it in the lock.
+     * @param durationMs how long each request keeps the check or the lock.
+     * @param patienceMs how long the server may stay unreachable.
+     */
+    StopSession(
+            final BlockingOperator operator,
+            final Running running,
+            final String command,
+            final long durationMs,
+            final long patienceMs) {
+        this.operator = operator;
+        this.running = running;
+        this.durationMs = durationMs;
+        patienceNs = TimeUnit.MILLISECONDS.toNanos(patienceMs);
+        holder = holder(command);
+        formerHolder = holder;
+    }
+
+    /** A session that takes no lock. */
+    static StopSession forChecks(final BlockingOperator operator, final Running running) {
+        return new StopSession(operator, running, "node may-stop", CHECK_MS, FAILOVER_MS);
+    }
+
+    /** As in {@code ada@admin1: node roll}. */
+    static String holder(final String command) {
+        return holder(System.getProperty("user.name", "") + '@' + hostName(), command);
+    }
+
+    /** Printable ASCII that fits into a name. The command is kept whole. */
+    static String holder(final String user, final String command) {
+        final String plain = user.replaceAll("[^!-~]", "?");
+        final String suffix = ": " + command;
+        return plain.substring(0, Math.min(plain.length(), Protocol.MAX_NAME_LENGTH - suffix.length())) + suffix;
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (final UnknownHostException unresolved) {
+            // Its message begins with the name that could not be resolved.
+            return String.valueOf(unresolved.getMessage()).replaceFirst(":.*", "");
+        }
+    }
+
+    /** Validates the value of {@code --hold}, and returns it in milliseconds. */
+    static long holdMs(final CommandSpec spec, final double minutes) {
+        final long ms = Math.round(minutes * TimeUnit.MINUTES.toMillis(1));
+        if (ms < MIN_HOLD_MS || ms > MAX_HOLD_MS) {
+            throw new ParameterException(spec.commandLine(), "--hold must be between 10 seconds and 7 days, as in 30m");
+        }
+        return ms;
+    }
+
+    /** The id of a lock, as operators pass it to commands. */
+    static String id(final long owner) {
+        return HexFormat.of().toHexDigits(owner);
+    }
+
+    /** Who holds a lock, and until when. */
+    static String describe(final StopLock lock) {
+        return "the stop lock is held by '" + lock.holder() + "' until " + deadline(lock.leftMs())
+                + (lock.nodes() == 0 ? "" : ", with " + Text.count(lock.nodes(), "node") + " in maintenance");
+    }
+
+    /** As in {@code 2026-01-05T10:30:00Z (30 min from now)}. */
+    static String deadline(final long leftMs) {
+        return Instant.now().plusMillis(leftMs).truncatedTo(ChronoUnit.SECONDS) + " (" + Text.duration(leftMs)
+                + " from now)";
+    }
+
+    String id() {
+        return id(owner);
+    }
+
+    /** Whether the last reply confirmed a hold. */
+    boolean isHolding() {
+        return isHolding;
+    }
+
+    Optional<StopLock> lock() {
+        return call(state -> state.safety().stopLock());
+    }
+
+    /** Continues as the owner of an existing lock. */
+    void adopt(final StopLock lock) {
+        owner = lock.owner();
+        formerHolder = lock.holder();
+        hasLock = true;
+        isHolding = lock.nodes() > 0;
+    }
+
+    /** Changes what the next request shows to other operators. */
+    void rename(final String command) {
+        holder = holder(command);
+    }
+
+    /** Asks until the extent managers have answered. Empty if the server runs too many checks already. */
+    Optional<StopReport> ask(final StopMode mode, final StopSet set) {
+        final long startNs = System.nanoTime();
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+            final StopResult result = send(mode, set);
+            if (!result.outcome().isOk()) {
+                return Optional.empty();
+            }
+            if (result.answer() != StopAnswer.PENDING) {
+                final StopReport report = call(state -> StopReport.of(state, set, result));
+                if (!report.awaitsCount() || System.nanoTime() - startNs > COUNT_NS) {
+                    return Optional.of(report);
+                }
+            }
+            pause(pauseMs);
+        }
+    }
+
+    /** Sends one request. The only refusal that it returns is BUSY for a check without the lock. */
+    StopResult send(final StopMode mode, final StopSet set) {
+        final StopRequest request = new StopRequest(
+                owner, mode, durationMs, holder, set.domain(), set.domain() == 0 ? set.ids() : List.of());
+        final StopResult result = call(state -> {
+            requireLock(state);
+            return state.safety().checkStop(request);
+        });
+        final Outcome outcome = result.outcome();
+        if (outcome.reason() == Reason.STOP_LOCK_HELD) {
+            throw new ToolException(lock().map(StopSession::describe).orElse("the stop lock was held a moment ago")
+                    + "; try again later, or end it with 'stowage node unlock --force' if its holder is gone");
+        } else if (!outcome.isOk() && (mode != StopMode.CHECK || outcome.result() != ResultCode.BUSY)) {
+            throw new ToolException(outcome.text());
+        }
+        hasLock = mode != StopMode.CHECK;
+        formerHolder = holder;
+        isHolding = result.held();
+        return result;
+    }
+
+    private void requireLock(final BlockingOperator state) {
+        if (!hasLock) {
+            return;
+        }
+        final StopLock lock = state.safety().stopLock().orElse(null);
+        if (lock == null
+                || lock.owner() != owner
+                || !(lock.holder().equals(holder) || lock.holder().equals(formerHolder))) {
+            hasLock = false;
+            isHolding = false;
+            // Whoever has taken it over must not lose it to this session's release.
+            owner = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+            throw new ToolException("the stop lock was lost: "
+                    + (lock == null ? "it has expired, or an operator has ended it" : describe(lock)));
+        }
+    }
+
+    /** Ends the check, the lock and the hold. Returns false if the server was not reached; they then expire. */
+    boolean release() {
+        try {
+            call(state -> state.safety()
+                    .checkStop(StopRequest.release(owner))
+                    .outcome()
+                    .orThrow());
+            hasLock = false;
+            isHolding = false;
+            return true;
+        } catch (final StowageException | ToolException unreachable) {
+            return false;
+        }
+    }
+
+    /** Runs idempotent requests, again while their outcome is unknown. After an interrupt it tries once. */
+    <T> T call(final Function<BlockingOperator, T> requests) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            try {
+                return requests.apply(operator);
+            } catch (final StowageException failure) {
+                if (failure.result() != ResultCode.NULL_VAL) {
+                    throw failure;
+                } else if (System.nanoTime() - startNs > patienceNs) {
+                    // The cleanup that follows must not wait as long again.
+                    patienceNs = 0;
+                    throw failure;
+                }
+                pause(LONGEST_PAUSE_MS / 4);
+            }
+        }
+    }
+
+    /**
+     * Waits, and keeps the session open.
+     *
+     * @throws ToolException after Ctrl-C or SIGTERM.
+     */
+    void pause(final long ms) {
+        final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        do {
+            // Clears the flag, which would close the connection that the cleanup needs.
+            isInterrupted |= Thread.interrupted() || !running.goesOn();
+            if (isInterrupted) {
+                throw new ToolException("interrupted");
+            }
+            operator.poll();
+            Progress.pause();
+        } while (System.nanoTime() - endNs < 0 || Thread.currentThread().isInterrupted());
+    }
+}

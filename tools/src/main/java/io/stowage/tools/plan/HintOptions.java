@@ -1,0 +1,116 @@
+package io.stowage.tools.plan;
+
+import io.stowage.common.text.Quantity;
+import io.stowage.planner.inventory.Hints;
+import io.stowage.planner.inventory.Redundancy;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options that settle what the files of an inventory leave open. A mixin. */
+public final class HintOptions {
+    @Option(
+            names = "--redundancy",
+            paramLabel = "N|K+M",
+            converter = RedundancyConverter.class,
+            description = "Replicas like 3, or an erasure code like 4+2. Default: what the files say, else 3.")
+    @Nullable
+    Redundancy redundancy;
+
+    @Option(
+            names = "--fill",
+            paramLabel = "SHARE",
+            converter = FillConverter.class,
+            description = "How full the disks are whose use the files do not tell, like 60%%. Default: empty.")
+    @Nullable
+    Long fillPpm;
+
+    @Option(
+            names = "--one-pool",
+            description = "All disks hold the same data. Default: a pool for each class of disks.")
+    boolean isOnePool;
+
+    @Option(
+            names = "--rack-from",
+            paramLabel = "NAME",
+            description =
+                    "What tells a node's rack: a bucket type of Ceph, a property of LINSTOR, a heading of a table; or 'none'.")
+    @Nullable
+    String rackFrom;
+
+    @Option(names = "--zone-from", paramLabel = "NAME", description = "What tells its zone, in the same way.")
+    @Nullable
+    String zoneFrom;
+
+    @Option(names = "--root", paramLabel = "NAME", description = "Ceph: read only this root of the CRUSH tree.")
+    @Nullable
+    String root;
+
+    @Option(
+            names = "--column",
+            paramLabel = "WHAT=HEADING",
+            description =
+                    "Table: which column has node, rack, zone, disk, disks, disk-size, total-size, used, free, class or"
+                            + " state. May be repeated.")
+    Map<String, String> columns = new LinkedHashMap<>();
+
+    @Option(names = "--unit", paramLabel = "UNIT", description = "Table: unit of sizes that have none, like TB or TiB.")
+    @Nullable
+    String unit;
+
+    @Option(
+            names = "--used-unit",
+            paramLabel = "UNIT",
+            description = "Table: unit of used or free space that has none: %%, 'fraction' (0.61), or one like TiB.")
+    @Nullable
+    String usedUnit;
+
+    @Option(names = "--decimal", paramLabel = "point|comma", description = "Table: what stands before decimals.")
+    Hints.@Nullable DecimalMark decimal;
+
+    /** Made by picocli. */
+    public HintOptions() {}
+
+    /** The values of these options. */
+    public Hints hints() {
+        return new Hints(redundancy, fillPpm, isOnePool, rackFrom, zoneFrom, root, columns, unit, usedUnit, decimal);
+    }
+
+    /** Reads {@code --redundancy}. */
+    public static final class RedundancyConverter implements ITypeConverter<Redundancy> {
+        /** Made by picocli. */
+        public RedundancyConverter() {}
+
+        @Override
+        public Redundancy convert(final String text) {
+            try {
+                return Redundancy.read(text);
+            } catch (final IllegalArgumentException wrong) {
+                throw new TypeConversionException("'" + text + "' cannot be used: " + wrong.getMessage());
+            }
+        }
+    }
+
+    /** Reads {@code --fill}. A figure without a unit is a percentage, unless it may be a fraction. */
+    public static final class FillConverter implements ITypeConverter<Long> {
+        /** Made by picocli. */
+        public FillConverter() {}
+
+        @Override
+        public Long convert(final String text) {
+            final long ppm;
+            try {
+                ppm = Quantity.SHARE.read(text, "%");
+            } catch (final IllegalArgumentException wrong) {
+                throw new TypeConversionException("'" + text + "' cannot be used: " + wrong.getMessage());
+            }
+            if (ppm > 1_000_000 || (ppm > 0 && ppm <= 10_000 && !text.contains("%"))) {
+                throw new TypeConversionException("'" + text + "' cannot be used: write a share up to 100%, like 60%");
+            }
+            return ppm;
+        }
+    }
+}

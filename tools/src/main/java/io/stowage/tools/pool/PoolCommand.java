@@ -1,0 +1,71 @@
+package io.stowage.tools.pool;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.Created;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Confirmation;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.cli.Listing;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.TableCommand;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Storage pools. */
+@Command(
+        name = "pool",
+        description = "Storage pools: list, create, remove.",
+        subcommands = {PoolCommand.ListPools.class, PoolCommand.Create.class, PoolCommand.Remove.class})
+public final class PoolCommand extends Group {
+    /** Made by picocli. */
+    public PoolCommand() {}
+
+    /** All pools. */
+    @Command(name = "list", description = "List all storage pools.")
+    static final class ListPools extends TableCommand {
+        @Override
+        protected Listing<?> listing(final BlockingOperator operator) {
+            final List<HeadroomRow> headroom = operator.headroom();
+            return PoolList.of(Fleet.of(operator), headroom, DataSafety.of(operator, headroom));
+        }
+    }
+
+    /** Creates a pool. */
+    @Command(name = "create", description = "Create a storage pool; the same again changes nothing.")
+    static final class Create extends ActionCommand {
+        @Parameters(paramLabel = "NAME", description = "Name.")
+        private String name = "";
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final Created created = operator.createPool(name);
+            return tell(created.outcome(), "pool " + created.id() + " is there: " + name, "pool", created.id());
+        }
+    }
+
+    /** Removes an empty pool. */
+    @Command(name = "remove", description = "Remove an empty storage pool.")
+    static final class Remove extends ActionCommand {
+        @Parameters(paramLabel = "POOL", description = "Pool: its id or name.")
+        private Named named = Named.NONE;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            final int pool = named.pool(operator);
+            confirmation.require("Remove pool " + named.with(pool) + "?");
+            return tell(
+                    operator.command(() -> operator.client().removePool(pool)),
+                    "pool " + pool + " is removed",
+                    "pool",
+                    pool);
+        }
+    }
+}

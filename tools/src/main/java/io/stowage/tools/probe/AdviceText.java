@@ -1,0 +1,40 @@
+package io.stowage.tools.probe;
+
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Advice in words: first what should be changed. Commands are never broken, so that they can be copied. */
+final class AdviceText {
+    private static final int WIDTH_MIN = 60;
+
+    private AdviceText() {}
+
+    /**
+     * The advice.
+     *
+     * @param settings where the server's settings came from
+     */
+    static String of(final List<Advice> advice, final String settings, final Look look) {
+        final int width = Math.max(WIDTH_MIN, look.width());
+        final List<String> lines = new ArrayList<>(List.of("advice for a server with " + settings));
+        for (final Advice each : advice.stream()
+                .sorted(Comparator.comparing(one -> one.verdict() != Advice.Verdict.CHANGE))
+                .toList()) {
+            lines.add(
+                    Text.wrap(lead(each.verdict().name().toLowerCase(Locale.ROOT), each.topic()), each.found(), width));
+            if (!each.cost().isEmpty()) {
+                lines.add(Text.wrap(lead("", "  costs"), each.cost(), width));
+            }
+            each.remedy().forEach(step -> lines.add(lead("", "  mend") + step));
+        }
+        return String.join("\n", lines);
+    }
+
+    private static String lead(final String verdict, final String topic) {
+        return String.format(Locale.ROOT, " %-8s %-14s ", verdict, topic);
+    }
+}

@@ -1,0 +1,195 @@
+package io.stowage.tools.probe;
+
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.ToolException;
+import io.stowage.probe.DirectReadLatency;
+import io.stowage.probe.DiskSpeedProbe;
+import io.stowage.probe.DiskSpeedReport;
+import io.stowage.probe.KernelRoots;
+import io.stowage.probe.LatencyReport;
+import io.stowage.probe.NetworkCards;
+import io.stowage.probe.NodeProbe;
+import io.stowage.probe.NodeReport;
+import io.stowage.probe.Reading;
+import io.stowage.probe.TuningProbe;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.cli.Version;
+import io.stowage.tools.settings.DataDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What the native probes see on this machine. Needs no server, and writes nothing but the files that it measures with. */
+@Command(
+        name = "probe",
+        description =
+                "Show what this machine is made of: processors, memory, file systems, disks and their health, network"
+                        + " cards.")
+public final class Probe implements Runnable {
+    private static final double TIMEOUT_MIN_SECONDS = 0.001;
+    private static final int TIMEOUT_MAX_SECONDS = 120;
+    /** The whole picture may take as long as this many devices that hang. */
+    private static final int TIMEOUTS_IN_ALL = 5;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    @Option(
+            names = "--latency",
+            paramLabel = "DIR",
+            description =
+                    "Measure the read latency of the disk of this directory too (8 MiB file, at most 2 seconds); repeat it for"
+                            + " more.")
+    private List<Path> latencyDirectories = List.of();
+
+    @Option(
+            names = "--speed",
+            paramLabel = "DIR",
+            description =
+                    "Measure latency and bandwidth of reads and writes in this directory, once (128 MiB file; keeps"
+                            + " the disk busy for 3 seconds); repeat it for more.")
+    private List<Path> speedDirectories = List.of();
+
+    @Option(
+            names = "--advise",
+            description = "Say what costs a server latency here, and what mends it. Reads the server's settings (--dir,"
+                    + " --config); changes nothing.")
+    private boolean advise;
+
+    @Mixin
+    private DataDirectory directory = new DataDirectory();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait for each disk, file system and card. Default: 1.")
+    private double timeoutSeconds = 1;
+
+    // Kept for all pages of a watch: each knows whether its disk still owes an answer, and then starts no further
+    // thread.
+    private final Map<Path, DirectReadLatency> latencyProbes = new HashMap<>();
+
+    /** Made by picocli. */
+    public Probe() {}
+
+    /** What was measured. Public, for its members are read by name. */
+    public record Latency(Path directory, Reading<LatencyReport> report) {}
+
+    /** What was measured. Public, for its members are read by name. */
+    public record Speed(Path directory, Reading<DiskSpeedReport> report) {}
+
+    @Override
+    public void run() {
+        if (timeoutSeconds < TIMEOUT_MIN_SECONDS || timeoutSeconds > TIMEOUT_MAX_SECONDS) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--timeout takes from " + TIMEOUT_MIN_SECONDS + " to " + TIMEOUT_MAX_SECONDS + " seconds, not "
+                            + timeoutSeconds);
+        }
+        final long timeoutNs = (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1));
+        final NodeProbe probe = new NodeProbe.Context()
+                .answerLimitNs(timeoutNs)
+                .totalLimitNs(TIMEOUTS_IN_ALL * timeoutNs)
+                .conclude();
+        final Advisor advisor = advise ? advisor() : null;
+        // Not for each page of a watch: that would wear the disk.
+        final DiskSpeedProbe speed = new DiskSpeedProbe(
+                DiskSpeedProbe.FILE_BYTES_DEFAULT, DiskSpeedProbe.WORKLOAD_LIMIT_NS_DEFAULT, timeoutNs);
+        final List<Speed> speeds = speedDirectories.stream()
+                .map(each -> new Speed(each, speed.measure(each)))
+                .toList();
+        output.show(() -> page(probe.probe(), speeds, advisor), () -> {});
+    }
+
+    private Advisor advisor() {
+        if (directory.isTold() && !Files.isDirectory(directory.path())) {
+            throw new ToolException(
+                    "there is no data directory " + directory.path() + "; name the server's with --dir");
+        }
+        final Settings settings =
+                Settings.load(configurationFile(), Invocation.of(spec).overrides());
+        return new Advisor(new TuningProbe(KernelRoots.live()), ServerNeeds.of(settings));
+    }
+
+    private @Nullable Path configurationFile() {
+        return directory.configurationFile(directory.ofServerOrMember());
+    }
+
+    private Latency latency(final Path place) {
+        return new Latency(
+                place,
+                latencyProbes
+                        .computeIfAbsent(
+                                place,
+                                each -> new DirectReadLatency.Context()
+                                        .directory(each)
+                                        .conclude())
+                        .run());
+    }
+
+    private Page page(final NodeReport report, final List<Speed> speeds, final @Nullable Advisor advisor) {
+        final Instant now = Instant.now();
+        final List<Latency> latencies =
+                latencyDirectories.stream().map(this::latency).toList();
+        final List<Advice> advice =
+                advisor == null ? List.of() : advisor.advise(report.cpus(), report.memory(), report.networkCards());
+        final Map<String, @Nullable Object> json = Json.object(
+                "version", Version.text(),
+                "timeMs", now.toEpochMilli(),
+                "hostName", report.hostName(),
+                "operatingSystem", report.operatingSystem(),
+                "kernel", report.kernel(),
+                "architecture", report.architecture(),
+                "cpus", report.cpus(),
+                "memory", report.memory(),
+                "fileSystems", report.fileSystems(),
+                "blockDevices", report.blockDevices(),
+                "disksBehind", report.disksBehind(),
+                "disks", report.disks(),
+                "networkCards", report.networkCards().map(NetworkCards::all),
+                "latencies", latencies,
+                "speeds", speeds,
+                "advice", advice,
+                "elapsedNs", report.elapsedNs());
+        return Page.of(json, (final Look look) -> {
+            final List<String> parts = new ArrayList<>();
+            parts.add("stowage " + Version.text() + " at " + now.truncatedTo(ChronoUnit.SECONDS) + '\n'
+                    + MachineText.summary(report));
+            parts.add(MachineText.fileSystems(report, look));
+            parts.add(MachineText.blockDevices(report, look));
+            if (!report.disks().orElse(List.of()).isEmpty()) {
+                parts.add(DiskText.health(report.disks().orElse(List.of()), look));
+            }
+            parts.add(NetworkText.of(report.networkCards()));
+            if (!latencies.isEmpty()) {
+                parts.add(MachineText.latencies(latencies));
+            }
+            speeds.forEach(each -> parts.add(DiskText.speed(each)));
+            if (!advice.isEmpty()) {
+                final Path file = configurationFile();
+                parts.add(AdviceText.of(advice, file == null ? "no configuration file" : file.toString(), look));
+            }
+            return String.join("\n\n", parts);
+        });
+    }
+}

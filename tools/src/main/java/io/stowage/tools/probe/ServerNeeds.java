@@ -1,0 +1,33 @@
+package io.stowage.tools.probe;
+
+import io.stowage.common.config.Settings;
+import io.stowage.probe.CpuSet;
+import io.stowage.server.config.Key;
+import java.util.Objects;
+
+/**
+ * The settings of a server that advice depends on.
+ *
+ * @param cpus where its loop is pinned; empty if it is not
+ * @param host of its endpoint; empty for a member of a cluster, which takes it from elsewhere
+ */
+record ServerNeeds(CpuSet cpus, int maxSessions, String host) {
+    static ServerNeeds of(final Settings settings) {
+        final CpuSet cpus;
+        try {
+            cpus = CpuSet.parse(settings.string(Key.SERVER_CPUS));
+        } catch (final IllegalArgumentException e) {
+            throw settings.bad(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is no list of CPUs"));
+        }
+        final String endpoint =
+                settings.string(Key.CLUSTER_MEMBERS).isEmpty() ? settings.string(Key.SERVER_ENDPOINT) : "";
+        return new ServerNeeds(
+                cpus,
+                settings.count(Key.SESSION_MAX_SESSIONS),
+                endpoint.substring(0, Math.max(0, endpoint.lastIndexOf(':'))));
+    }
+
+    boolean isPinned() {
+        return cpus.count() > 0;
+    }
+}

@@ -1,0 +1,220 @@
+package io.stowage.tools.rebalance;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.common.status.BalancePage;
+import io.stowage.common.status.HeadroomWords;
+import io.stowage.common.status.Lines;
+import io.stowage.common.status.PoolWithout;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MoveWords;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Table;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What balance would do to one tier of a pool. */
+public final class BalancePreview {
+    /** Of those that give, and of those that gain. */
+    private static final int LISTED = 5;
+
+    /** The smallest extent; less is what is left of rounding. */
+    private static final long LEAST_BYTES = 1 << 20;
+
+    private final Fleet fleet;
+    private final BalanceRow row;
+    private final List<TargetRow> targets;
+    private final List<BoundDomain> bound;
+    private final @Nullable HeadroomRow now;
+    private final @Nullable HeadroomRow afterwards;
+    private final boolean isUnprotected;
+
+    private BalancePreview(
+            final BlockingQueries state,
+            final Fleet fleet,
+            final BalanceRow row,
+            final List<HeadroomRow> headroom,
+            final List<LossRow> losses,
+            final DataSafety safety) {
+        this.fleet = fleet;
+        this.row = row;
+        targets = state.moves().targets(row.pool(), row.tier()).stream()
+                .sorted(Comparator.comparingLong(chunk -> chunk.targetBytes() - chunk.loadBytes()))
+                .toList();
+        bound = BoundDomain.of(fleet, targets);
+        now = headroom.stream()
+                .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
+                .findFirst()
+                .orElse(null);
+        final int widest = losses.stream()
+                .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
+                .mapToInt(LossRow::widest)
+                .reduce(1, Math::max);
+        final HeadroomRow balanced = row.state() == BalanceState.EVEN
+                ? now
+                : new PoolWithout(fleet, state.config(), row.pool(), Set.of())
+                        .headroom(
+                                row.tier(),
+                                widest,
+                                targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
+        // Balance does not repair spread: what the reports disprove now stays disproved.
+        afterwards = balanced == null
+                ? null
+                : safety.pool(row.pool(), row.tier())
+                        .map(pool -> pool.limit(balanced))
+                        .orElse(balanced);
+        isUnprotected = now != null && safety.isUnprotected(now);
+    }
+
+    public static Page of(final BlockingQueries state, final boolean listsAll) {
+        final Fleet fleet = Fleet.of(state);
+        final List<HeadroomRow> headroom = state.headroom();
+        final List<LossRow> losses = state.worstLosses();
+        final DataSafety safety = DataSafety.of(state, headroom);
+        final List<BalancePreview> pools = state.moves().balance().pools().stream()
+                .map(row -> new BalancePreview(state, fleet, row, headroom, losses, safety))
+                .toList();
+        return Page.of(pools.stream().map(BalancePreview::json).toList(), look -> {
+            final Lines lines = new Lines();
+            pools.forEach(pool -> pool.addTo(lines, look, listsAll));
+            return pools.isEmpty() ? "no pool has a chunk with capacity yet" : lines.text();
+        });
+    }
+
+    private void addTo(final Lines lines, final Look look, final boolean listsAll) {
+        final boolean isEven = row.state() == BalanceState.EVEN;
+        BalancePage.addState(lines, fleet, row);
+        if (isEven) {
+            lines.add(
+                            "to move",
+                            "nothing"
+                                    + (row.toMoveBytes() == 0
+                                            ? ""
+                                            : "; " + Text.bytes(row.toMoveBytes())
+                                                    + " stand beyond the targets, too little to start (BALANCE_START_PPM)"))
+                    .add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm()));
+        } else {
+            lines.add(
+                            "to move",
+                            Text.bytes(row.toMoveBytes())
+                                    + ": what chunks hold beyond their targets, and so the least that evens them out"
+                                    + (row.underWayBytes() == 0
+                                            ? ""
+                                            : "; " + Text.bytes(row.underWayBytes()) + " more are under way"))
+                    .add(
+                            "fill",
+                            MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " now, "
+                                    + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
+                    .add(
+                            "time",
+                            row.state() == BalanceState.NO_SLOTS
+                                    ? "without end"
+                                    : MoveWords.range(row.soonestMs(), row.latestMs())
+                                            + (row.latestMs() == 0 ? "" : " of running, at the current slots")
+                                            + "; the busiest chunk copies " + Text.bytes(row.busiestBytes()));
+        }
+        lines.add("spread", bound.stream().map(BoundDomain::text).toList());
+        if (now != null && afterwards != null && now.allocatedBytes() > 0) {
+            final String before = HeadroomWords.losable(now, false, isUnprotected);
+            final String after = HeadroomWords.losable(afterwards, false, isUnprotected);
+            lines.add(
+                    "rebuild",
+                    before.equals(after)
+                            ? List.of((isEven ? "" : "now and afterwards ") + after)
+                            : List.of("now " + before, "afterwards " + after));
+        }
+        if (listsAll || !isEven) {
+            addTable(lines, look, listsAll || targets.size() <= 2 * LISTED);
+        }
+    }
+
+    private void addTable(final Lines lines, final Look look, final boolean listsAll) {
+        final List<TargetRow> listed = listsAll
+                ? targets
+                : Stream.concat(targets.stream().limit(LISTED), targets.stream().skip(targets.size() - LISTED))
+                        .toList();
+        lines.gap()
+                .verbatim(Table.of(
+                        listed,
+                        List.of(
+                                Column.figure("CHUNK", TargetRow::chunk),
+                                Column.<TargetRow>word("ADDRESS", chunk -> fleet.chunkName(chunk.chunk())),
+                                Column.size("HOLDS", TargetRow::loadBytes).minor(2),
+                                Column.share("FULL", TargetRow::loadBytes, TargetRow::capacityBytes),
+                                Column.share("TARGET", TargetRow::targetBytes, TargetRow::capacityBytes),
+                                Column.<TargetRow>figure("GIVES", chunk -> some(gives(chunk))),
+                                Column.<TargetRow>figure("GAINS", chunk -> some(gains(chunk))),
+                                Column.word("ROLE", TargetRow::role).minor(1)),
+                        look));
+        if (!listsAll) {
+            lines.verbatim(Text.count(targets.size() - listed.size(), "chunk") + " between these; --all lists them");
+        }
+    }
+
+    private Map<String, @Nullable Object> json() {
+        final Map<String, @Nullable Object> json = BalancePage.json(fleet, row);
+        json.put("busiestBytes", row.busiestBytes());
+        json.put(
+                "bound",
+                bound.stream()
+                        .map(each -> Json.object(
+                                "domain", each.domain(), "targetPpm", each.targetPpm(), "poolPpm", each.poolPpm()))
+                        .toList());
+        json.put("losable", losable(now));
+        json.put("losableAfter", losable(afterwards));
+        json.put(
+                "chunks",
+                targets.stream()
+                        .map(chunk -> Json.object(
+                                "chunk", chunk.chunk(),
+                                "node", fleet.nodeOf(chunk.chunk()),
+                                "role", chunk.role(),
+                                "capacityBytes", chunk.capacityBytes(),
+                                "loadBytes", chunk.loadBytes(),
+                                "targetBytes", chunk.targetBytes(),
+                                "outBytes", gives(chunk),
+                                "inBytes", gains(chunk)))
+                        .toList());
+        return json;
+    }
+
+    private static @Nullable Map<String, @Nullable Object> losable(final @Nullable HeadroomRow room) {
+        return room == null
+                ? null
+                : Json.object(
+                        "chunks",
+                        room.losableChunks(),
+                        "nodes",
+                        room.losableNodes(),
+                        "racks",
+                        room.losableRacks(),
+                        "zones",
+                        room.losableZones());
+    }
+
+    private static long gives(final TargetRow chunk) {
+        return Math.max(0, chunk.loadBytes() - chunk.targetBytes());
+    }
+
+    private static long gains(final TargetRow chunk) {
+        return Math.max(0, chunk.targetBytes() - chunk.loadBytes());
+    }
+
+    private static String some(final long bytes) {
+        return bytes < LEAST_BYTES ? "-" : Text.bytes(bytes);
+    }
+}

@@ -1,0 +1,80 @@
+package io.stowage.tools.rebalance;
+
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.TargetRow;
+import io.stowage.codecs.BalanceRole;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Fleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A zone, rack or node that spread holds at another fill than its pool's.
+ *
+ * @param domain as in {@code rack z1/r4}.
+ */
+record BoundDomain(String domain, long targetPpm, long poolPpm) {
+    private static final long WHOLE_PPM = 1_000_000;
+
+    /** Targets are whole bytes, so those of one domain differ a little as shares. */
+    private static final long ALIKE_PPM = 500;
+
+    /** The largest domains whose chunks are all held at one fill. */
+    static List<BoundDomain> of(final Fleet fleet, final List<TargetRow> targets) {
+        final List<TargetRow> sharing = targets.stream()
+                .filter(chunk -> chunk.role() == BalanceRole.SHARES || chunk.role() == BalanceRole.BOUND)
+                .filter(chunk -> fleet.find(chunk.chunk()) != null)
+                .toList();
+        final List<Function<NodeRow, String>> levels = List.of(
+                node -> "zone " + node.zone(),
+                node -> "rack " + node.zone() + '/' + node.rack(),
+                node -> "node " + fleet.nodeName(node.node()));
+        return find(fleet, sharing, levels, ppm(sharing));
+    }
+
+    String text() {
+        return domain + " ends at " + Text.percent(targetPpm, WHOLE_PPM) + ", not " + Text.percent(poolPpm, WHOLE_PPM)
+                + ": "
+                + (targetPpm < poolPpm
+                        ? "it is too large, and more would put too many segments of an extent there"
+                        : "it is small, and must hold its share of every extent");
+    }
+
+    private static List<BoundDomain> find(
+            final Fleet fleet,
+            final List<TargetRow> chunks,
+            final List<Function<NodeRow, String>> levels,
+            final long poolPpm) {
+        final Map<String, List<TargetRow>> domains = chunks.stream()
+                .collect(Collectors.groupingBy(
+                        chunk -> levels.getFirst()
+                                .apply(Objects.requireNonNull(fleet.node(fleet.nodeOf(chunk.chunk())))),
+                        TreeMap::new,
+                        Collectors.toList()));
+        final List<BoundDomain> found = new ArrayList<>();
+        domains.forEach((name, own) -> {
+            final long ppm = ppm(own);
+            final boolean isWhole = own.stream()
+                    .allMatch(chunk ->
+                            chunk.role() == BalanceRole.BOUND && Math.abs(ppm(List.of(chunk)) - ppm) <= ALIKE_PPM);
+            if (isWhole && Math.abs(ppm - poolPpm) > ALIKE_PPM) {
+                found.add(new BoundDomain(name, ppm, poolPpm));
+            } else if (levels.size() > 1) {
+                found.addAll(find(fleet, own, levels.subList(1, levels.size()), poolPpm));
+            }
+        });
+        return found;
+    }
+
+    private static long ppm(final List<TargetRow> chunks) {
+        return Math.round((double) WHOLE_PPM
+                * chunks.stream().mapToLong(TargetRow::targetBytes).sum()
+                / Math.max(
+                        1, chunks.stream().mapToLong(TargetRow::capacityBytes).sum()));
+    }
+}

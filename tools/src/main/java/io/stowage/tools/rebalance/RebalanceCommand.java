@@ -1,0 +1,235 @@
+package io.stowage.tools.rebalance;
+
+import io.stowage.client.blocking.BalanceStatus;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.common.status.BalancePage;
+import io.stowage.common.status.Lines;
+import io.stowage.common.status.Window;
+import io.stowage.common.text.Page;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.ListCommand;
+import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.Steering;
+import io.stowage.tools.drain.Drain;
+import io.stowage.tools.drain.NodeChoice;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Balance: filling the chunks of each pool alike. */
+@Command(
+        name = "rebalance",
+        description = "Balance: status, preview, pause, resume, window, exclude, include.",
+        subcommands = {
+            RebalanceCommand.Status.class,
+            RebalanceCommand.Preview.class,
+            RebalanceCommand.Pause.class,
+            RebalanceCommand.Resume.class,
+            RebalanceCommand.SetWindow.class,
+            RebalanceCommand.Exclude.class,
+            RebalanceCommand.Include.class
+        })
+public final class RebalanceCommand extends Group {
+    private static final String SUBJECT = "balance";
+
+    /** Made by picocli. */
+    public RebalanceCommand() {}
+
+    /** How far it is. */
+    @Command(
+            name = "status",
+            description =
+                    "Show why balance runs, waits or has stopped, how far it, spread repair and the drains are, and what was refused.")
+    static final class Status extends ListCommand {
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            Steering.require(operator, SUBJECT);
+            return BalancePage.of(operator);
+        }
+    }
+
+    /** What it would do. */
+    @Command(
+            name = "preview",
+            description =
+                    "Show what balance would move, how long that takes, and how full the chunks are then. Changes nothing.")
+    static final class Preview extends ListCommand {
+        @Option(names = "--all", description = "List all chunks, not only those that give and gain the most.")
+        private boolean all;
+
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            Steering.require(operator, SUBJECT);
+            return BalancePreview.of(operator, all);
+        }
+    }
+
+    /** Stops it. */
+    @Command(
+            name = "pause",
+            description = "Begin no more moves for balance or spread repair. Drains and rebuilds go on.")
+    static final class Pause extends ActionCommand {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            Steering.require(operator, SUBJECT);
+            return tell(
+                    operator.command(() -> operator.client().pauseRebalance(true)),
+                    "balance is paused, and so is spread repair: copies that run will end; drains and rebuilds go on",
+                    "paused",
+                    true);
+        }
+    }
+
+    /** Lets it go on. */
+    @Command(name = "resume", description = "End a pause.")
+    static final class Resume extends ActionCommand {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            Steering.require(operator, SUBJECT);
+            final Outcome outcome = operator.command(() -> operator.client().pauseRebalance(false));
+            final BalanceStatus status = operator.moves().balance();
+            return tell(
+                    outcome,
+                    status.inWindow()
+                            ? "balance may run again"
+                            : "balance may run again in its window: "
+                                    + Window.of(status).text(),
+                    "paused",
+                    false);
+        }
+    }
+
+    /** Its hours. */
+    @Command(
+            name = "window",
+            description = {
+                "Set the hours and days in which balance may run, or show them. Drains, rebuilds and spread repair run at any time.",
+                "A window that passes midnight belongs to the day on which it opens. The server keeps a fixed offset from UTC, and does not follow summer time."
+            })
+    static final class SetWindow extends ActionCommand {
+        @Parameters(
+                paramLabel = "WHEN",
+                arity = "0..*",
+                description =
+                        "Hours as in 22:00-06:00, days as in Sat,Sun or mon-fri, a time zone as in Europe/Berlin or UTC-5 (default: this machine's); or always.")
+        private List<String> words = new ArrayList<>();
+
+        private @Nullable TypedWindow typed;
+
+        @Override
+        protected void check() {
+            try {
+                typed = words.isEmpty() ? null : TypedWindow.read(String.join(" ", words));
+            } catch (final IllegalArgumentException notAWindow) {
+                throw new ParameterException(spec().commandLine(), String.valueOf(notAWindow.getMessage()), notAWindow);
+            }
+        }
+
+        @Override
+        protected int run(final BlockingOperator operator) {
+            Steering.require(operator, SUBJECT);
+            final ClusterStatus cluster = operator.status();
+            if (typed == null) {
+                return show(operator, new Outcome(ResultCode.OK, Reason.NONE, 0, 0, cluster.position()), "");
+            }
+            final ZoneId zone = Objects.requireNonNullElse(typed.zone(), ZoneId.systemDefault());
+            final Instant now = Instant.ofEpochMilli(cluster.timeMs());
+            final Window window = typed.window().in(zone, now);
+            return show(
+                    operator,
+                    operator.command(() -> operator.client()
+                            .rebalanceWindow(
+                                    window.startMinute(), window.endMinute(), window.days(), window.offsetMinutes())),
+                    window.summerTime(zone, now));
+        }
+
+        private int show(final BlockingOperator operator, final Outcome outcome, final String note) {
+            final BalanceStatus status = operator.moves().balance();
+            return tell(
+                    outcome,
+                    new Lines()
+                            .add("window", BalancePage.window(status))
+                            .add("note", note)
+                            .text(),
+                    "window",
+                    Window.of(status).json(),
+                    "inWindow",
+                    status.inWindow(),
+                    "paused",
+                    status.paused(),
+                    "note",
+                    note);
+        }
+    }
+
+    /** Who takes part. */
+    abstract static class Participation extends ActionCommand {
+        @Mixin
+        private NodeChoice nodes = new NodeChoice();
+
+        @Option(names = "--chunk", paramLabel = "CHUNK", split = ",", description = "Chunks: id, or HOST:PORT.")
+        private List<Named> chunks = new ArrayList<>();
+
+        @Override
+        protected final void check() {
+            if (nodes.isEmpty() && chunks.isEmpty()) {
+                throw new ParameterException(spec().commandLine(), "name nodes, or use --rack, --zone or --chunk");
+            }
+        }
+
+        final int leaveOut(final BlockingOperator operator, final boolean on, final String done) {
+            Steering.require(operator, SUBJECT);
+            final Fleet fleet = Fleet.of(operator);
+            final List<ChunkRow> chosen = Stream.concat(
+                            nodes.chunks(fleet).stream(), Named.rows(fleet, chunks).stream())
+                    .distinct()
+                    .toList();
+            if (chosen.isEmpty()) {
+                throw new ToolException("nothing was done: no chunk is there");
+            }
+            return tell(
+                    inTurn(operator, chosen, chunk -> operator.client().leaveOutOfBalance(chunk.chunk(), on)),
+                    done + Drain.names(chosen),
+                    "chunks",
+                    chosen.stream().map(ChunkRow::chunk).toList());
+        }
+    }
+
+    /** Leaves chunks out. */
+    @Command(
+            name = "exclude",
+            description =
+                    "Leave chunks out of balance: of nodes and racks, those that they have now. New data, rebuilds and drains still use them.")
+    static final class Exclude extends Participation {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            return leaveOut(operator, true, "balance takes nothing from, and gives nothing to ");
+        }
+    }
+
+    /** Takes them in again. */
+    @Command(name = "include", description = "Take chunks that were left out into balance again.")
+    static final class Include extends Participation {
+        @Override
+        protected int run(final BlockingOperator operator) {
+            return leaveOut(operator, false, "balance includes ");
+        }
+    }
+}

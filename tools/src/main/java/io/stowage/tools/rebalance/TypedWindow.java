@@ -1,0 +1,136 @@
+package io.stowage.tools.rebalance;
+
+import io.stowage.common.status.Window;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A window as a person wrote it: hours, days and a time zone, in any order.
+ *
+ * @param window without its offset, which depends on the date.
+ * @param zone   null: none was named.
+ */
+record TypedWindow(Window window, @Nullable ZoneId zone) {
+    private static final String FORMS =
+            "write it like 22:00-06:00, Sat,Sun, 'mon-fri 20:00-06:00 Europe/Berlin' or always";
+    private static final String TIME = "(\\d{1,2})(?:[:.h]?(\\d\\d))?(am|pm|h)?";
+    private static final Pattern HOURS = Pattern.compile(TIME + '-' + TIME);
+    private static final Pattern OFFSET = Pattern.compile("(?:utc|gmt)?([+-])(\\d{1,2})(?::?(\\d\\d))?");
+    private static final int ALL_DAYS = 0x7F;
+    private static final int NOON = 12;
+
+    /** @throws IllegalArgumentException if it is none; says how to write one. */
+    static TypedWindow read(final String text) {
+        final String plain = text.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[\u2013\u2014\u2212]", "-")
+                .replaceAll("\\s+(-|to|until)\\s+", "-")
+                .replaceAll("\\s+(am|pm)\\b", "$1");
+        if (plain.equals("always")) {
+            return new TypedWindow(Window.ALWAYS, null);
+        }
+        Matcher hours = null;
+        ZoneId zone = null;
+        int days = 0;
+        for (final String word : plain.split("[\\s,]+", -1)) {
+            final Matcher asHours = HOURS.matcher(word);
+            if (asHours.matches()) {
+                require(hours == null, "there is one window, with one span of hours");
+                hours = asHours;
+            } else if (days(word) != 0) {
+                days |= days(word);
+            } else if (!word.isEmpty()) {
+                require(
+                        !word.equals("never") && !word.equals("off"),
+                        "to stop balance, use 'stowage rebalance pause'; to have no window, write always");
+                final Optional<ZoneId> named = zone(word);
+                require(named.isPresent(), "'" + word + "' is no span of hours, day or time zone; " + FORMS);
+                require(zone == null, "name one time zone");
+                zone = named.orElseThrow();
+            }
+        }
+        require(hours != null || days != 0, "hours or days are missing; " + FORMS);
+        final int start = hours == null ? 0 : minute(hours, 1);
+        final int end = hours == null ? 0 : minute(hours, 4);
+        return new TypedWindow(new Window(start, end, days == ALL_DAYS ? 0 : days, 0), zone);
+    }
+
+    private static int minute(final Matcher hours, final int group) {
+        final int hour = Integer.parseInt(hours.group(group));
+        final int minute = hours.group(group + 1) == null ? 0 : Integer.parseInt(hours.group(group + 1));
+        final boolean isOfTwelve = isOfTwelve(hours, group);
+        require(isOfTwelve(hours, 1) == isOfTwelve(hours, 4), "write am or pm behind both times, or behind none");
+        final int ofDay = (isOfTwelve ? hour % NOON + (hours.group(group + 2).equals("pm") ? NOON : 0) : hour)
+                        * Window.MINUTES_PER_HOUR
+                + minute;
+        require(
+                minute < Window.MINUTES_PER_HOUR
+                        && ofDay < Window.MINUTES_PER_DAY + (group == 1 ? 0 : 1)
+                        && (!isOfTwelve || (hour > 0 && hour <= NOON)),
+                "'" + hours.group() + "' has a time that no day has");
+        return ofDay % Window.MINUTES_PER_DAY;
+    }
+
+    private static boolean isOfTwelve(final Matcher hours, final int group) {
+        return hours.group(group + 2) != null && hours.group(group + 2).endsWith("m");
+    }
+
+    /** 0: the word names none. A span may pass Sunday. */
+    private static int days(final String word) {
+        final String span = switch (word) {
+            case "daily" -> "mon-sun";
+            case "weekdays" -> "mon-fri";
+            case "weekend", "weekends" -> "sat-sun";
+            default -> word;
+        };
+        final int dash = span.indexOf('-');
+        final DayOfWeek first = day(dash < 0 ? span : span.substring(0, dash));
+        final DayOfWeek last = day(span.substring(dash + 1));
+        if (first == null || last == null) {
+            return 0;
+        }
+        int days = Window.bit(last);
+        for (DayOfWeek day = first; day != last; day = day.plus(1)) {
+            days |= Window.bit(day);
+        }
+        return days;
+    }
+
+    private static @Nullable DayOfWeek day(final String word) {
+        return Stream.of(DayOfWeek.values())
+                .filter(day -> word.length() >= 2 && (day.name() + 'S').startsWith(word.toUpperCase(Locale.ROOT)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Optional<ZoneId> zone(final String word) {
+        final Matcher offset = OFFSET.matcher(word);
+        if (!offset.matches()) {
+            return ZoneId.getAvailableZoneIds().stream()
+                    .filter(word::equalsIgnoreCase)
+                    .findFirst()
+                    .map(ZoneId::of);
+        }
+        try {
+            return Optional.of(ZoneId.of(offset.group(1)
+                    + (offset.group(2).length() == 1 ? "0" : "")
+                    + offset.group(2)
+                    + (offset.group(3) == null ? "" : offset.group(3))));
+        } catch (final DateTimeException tooFar) {
+            return Optional.empty();
+        }
+    }
+
+    private static void require(final boolean isSo, final String otherwise) {
+        if (!isSo) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.stowage.tools.recover;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.common.status.Recovery;
+import io.stowage.common.text.Page;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Observation;
+import io.stowage.tools.cli.Group;
+import io.stowage.tools.connect.ListCommand;
+import picocli.CommandLine.Command;
+
+/** The way back to full redundancy. */
+@Command(
+        name = "recover",
+        description = "Recovery: status.",
+        subcommands = {RecoverCommand.Status.class})
+public final class RecoverCommand extends Group {
+    /** Made by picocli. */
+    public RecoverCommand() {}
+
+    /** How far it is. */
+    @Command(
+            name = "status",
+            description = "Show what is missing, what is being rebuilt, what waits and why, and how long it takes.")
+    static final class Status extends ListCommand {
+        @Override
+        protected Page page(final BlockingOperator operator) {
+            final Observation seen = observe(operator);
+            return Recovery.of(operator, seen).page(Diagnosis.of(seen));
+        }
+    }
+}

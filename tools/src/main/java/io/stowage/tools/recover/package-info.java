@@ -1,0 +1,5 @@
+/** {@code stowage recover}. */
+@NullMarked
+package io.stowage.tools.recover;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.stowage.tools.settings;
+
+import io.stowage.codecs.ConfigKey;
+import io.stowage.common.text.Quantity;
+import io.stowage.common.text.Text;
+import io.stowage.common.text.Typed;
+import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.state.Setting;
+import io.stowage.scenario.NearestName;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Values of the cluster's configuration as people write and read them; the unit is the end of the key's name. */
+public final class ClusterSetting {
+    private static final BigDecimal PPM_PER_PERCENT = BigDecimal.valueOf(10_000);
+    private static final Map<ConfigKey, List<String>> NAMED = Map.of(
+            ConfigKey.MIN_SPREAD, List.of("CHUNK", "NODE"),
+            ConfigKey.REBUILD_HEADROOM,
+                    Stream.of(RebuildHeadroom.Level.values()).map(Enum::name).toList(),
+            ConfigKey.REBUILD_HEADROOM_MAX_PPM, List.of("AUTO"));
+
+    private static final long TENTH_PPM = 100_000;
+    private static final long MS_PER_SECOND = 1_000;
+    private static final long NS_PER_MS = 1_000_000;
+
+    private ClusterSetting() {}
+
+    /**
+     * A key that a person wrote.
+     *
+     * @param name as in {@code HIGH_WATER_PPM} or {@code high-water-ppm}.
+     * @throws IllegalArgumentException if there is none; names the nearest.
+     */
+    public static ConfigKey key(final String name) {
+        final String wanted = name.toUpperCase(Locale.ROOT).replace('-', '_');
+        final List<ConfigKey> known = keys();
+        return known.stream()
+                .filter(key -> key.name().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no key '" + name + "'; the nearest one is "
+                        + NearestName.of(wanted, known.stream().map(Enum::name).toList())));
+    }
+
+    /** All keys. */
+    public static List<ConfigKey> keys() {
+        return Stream.of(ConfigKey.values())
+                .filter(key -> key != ConfigKey.NULL_VAL && key != ConfigKey.SBE_UNKNOWN)
+                .toList();
+    }
+
+    /** Values that are names, of any key. */
+    public static List<String> namedValues() {
+        return NAMED.values().stream().flatMap(List::stream).distinct().sorted().toList();
+    }
+
+    /** How a value is written. */
+    public static String form(final ConfigKey key) {
+        final List<String> names = NAMED.getOrDefault(key, List.of());
+        final Quantity quantity = quantity(key);
+        return quantity == Quantity.COUNT && !names.isEmpty()
+                ? String.join(", ", names)
+                : String.join("", names.stream().map(name -> name + ", or ").toList()) + quantity.form();
+    }
+
+    /**
+     * A value for people, exact: {@link #value} reads it back.
+     *
+     * @return as in {@code 85 %}.
+     */
+    public static String text(final ConfigKey key, final long value) {
+        final String name = key.name();
+        final List<String> names = NAMED.getOrDefault(key, List.of());
+        if (value >= 0 && value < names.size()) {
+            return names.get((int) value);
+        }
+        if (name.endsWith("_BYTES")) {
+            return readBack(key, value, Text.bytes(value), Text.count(value) + " B");
+        }
+        if (name.endsWith("_PPM")) {
+            return BigDecimal.valueOf(value)
+                            .divide(PPM_PER_PERCENT)
+                            .stripTrailingZeros()
+                            .toPlainString() + " %";
+        }
+        if (name.endsWith("_MS")) {
+            return value % MS_PER_SECOND == 0
+                    ? readBack(key, value, Text.duration(value), value / MS_PER_SECOND + " s")
+                    : value + " ms";
+        }
+        return Text.count(value);
+    }
+
+    private static String readBack(final ConfigKey key, final long value, final String brief, final String exact) {
+        return value >= 0 && value(key, brief) == value ? brief : exact;
+    }
+
+    /**
+     * A value that a person wrote.
+     *
+     * @param text as in {@code 85%}, {@code 256MiB} or {@code 15s}.
+     * @throws IllegalArgumentException if it is none; says how to write one.
+     */
+    public static long value(final ConfigKey key, final String text) {
+        final List<String> names = NAMED.getOrDefault(key, List.of());
+        final int named = names.indexOf(Typed.value(text).toUpperCase(Locale.ROOT));
+        if (named >= 0) {
+            return named;
+        }
+        final Quantity quantity = quantity(key);
+        try {
+            final long value = quantity.read(text);
+            return quantity == Quantity.TIME ? Math.ceilDiv(value, NS_PER_MS) : value;
+        } catch (final IllegalArgumentException notAValue) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a value of " + key
+                            + (quantity != Quantity.COUNT || names.isEmpty()
+                                    ? ": " + notAValue.getMessage()
+                                            + (names.isEmpty() ? "" : ", or " + String.join(", ", names))
+                                    : "; write " + String.join(", ", names.subList(0, names.size() - 1)) + " or "
+                                            + names.getLast()),
+                    notAValue);
+        }
+    }
+
+    /**
+     * What was probably meant by a value that is far below the usual, for want of a unit.
+     *
+     * @return as in {@code 85 %}; empty where nothing is to be doubted.
+     */
+    public static String likelier(final ConfigKey key, final String text) {
+        final Setting setting = Setting.ofCode(key.value());
+        final Quantity quantity = quantity(key);
+        final long usual = setting == null ? 0 : usual(setting) * (quantity == Quantity.TIME ? NS_PER_MS : 1);
+        final String likelier = quantity.likelier(text, usual);
+        return setting != null && !likelier.isEmpty() && value(key, likelier) <= setting.maximum() ? likelier : "";
+    }
+
+    /** The default, or what it stands for. */
+    private static long usual(final Setting setting) {
+        return setting == Setting.REBUILD_HEADROOM_MAX_PPM ? TENTH_PPM : setting.defaultValue();
+    }
+
+    private static Quantity quantity(final ConfigKey key) {
+        final String name = key.name();
+        if (name.endsWith("_BYTES")) {
+            return Quantity.SIZE;
+        }
+        if (name.endsWith("_PPM")) {
+            return Quantity.SHARE;
+        }
+        return name.endsWith("_MS") ? Quantity.TIME : Quantity.COUNT;
+    }
+}

@@ -1,0 +1,133 @@
+package io.stowage.tools.settings;
+
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.ToolException;
+import io.stowage.common.text.Typed;
+import io.stowage.server.OwnerOnly;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Where a server keeps its journal, secrets and configuration, and an agent its chunks. A mixin. */
+public final class DataDirectory {
+    /** Name of the secrets file in a data directory. */
+    public static final String SECRETS = "secrets";
+
+    /** The names of members' directories. */
+    private static final Pattern MEMBER = Pattern.compile("member-\\d+");
+
+    @Option(
+            names = {"-d", "--dir"},
+            paramLabel = "DIR",
+            description = "Data directory. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
+    private @Nullable Path told;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it is there.")
+    private @Nullable Path configuration;
+
+    /** Made by picocli. */
+    public DataDirectory() {}
+
+    /** The directory, whether it is there or not. Links are followed, so that everybody means the same one. */
+    public Path path() {
+        final Path path = (told == null ? defaultPath() : told).toAbsolutePath().normalize();
+        try {
+            return Files.exists(path) ? path.toRealPath() : path;
+        } catch (final IOException e) {
+            throw new ToolException("the data directory " + path + " cannot be reached: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The directory, or where it holds nothing but the members of a cluster, that of one of them: its configuration names all. For
+     * commands that speak to the cluster.
+     */
+    public Path ofServerOrMember() {
+        final Path path = path();
+        final boolean isServers =
+                Stream.of(Settings.FILE, SECRETS, "journal").anyMatch(name -> Files.exists(path.resolve(name)));
+        if (configuration != null || isServers || !Files.isDirectory(path)) {
+            return path;
+        }
+        try (Stream<Path> below = Files.list(path)) {
+            return below.filter(each ->
+                            MEMBER.matcher(each.getFileName().toString()).matches())
+                    .filter(each -> Files.exists(each.resolve(Settings.FILE)))
+                    .min(Comparator.naturalOrder())
+                    .orElse(path);
+        } catch (final IOException e) {
+            throw new ToolException("the data directory " + path + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Fails where a directory was told that is not there, for a command that would look elsewhere for a server otherwise: a slip of
+     * the pen must not lead to another one.
+     */
+    public void requireThere() {
+        if (isTold() && !Files.isDirectory(path())) {
+            throw new ToolException("there is no data directory " + path() + "; name one with --dir or $"
+                    + Settings.DIRECTORY_VARIABLE + ", or a server with --connect");
+        }
+    }
+
+    /** Whether the directory was named, by the option or the variable. */
+    public boolean isTold() {
+        return told != null || !variable().isEmpty();
+    }
+
+    /** The directory, created if it is not there. */
+    public Path create() {
+        final Path path = path();
+        try {
+            OwnerOnly.createFolder(path);
+            return path.toRealPath();
+        } catch (final IOException e) {
+            throw new ToolException(
+                    "the data directory " + path + " cannot be created (" + reason(e)
+                            + "); choose another with --dir, or make its parent writable",
+                    e);
+        }
+    }
+
+    /** The configuration file: the one that was told, or that of the directory if it is there; null for none. */
+    public @Nullable Path configurationFile() {
+        return configurationFile(path());
+    }
+
+    /**
+     * The configuration file for a directory.
+     *
+     * @param path of {@link #path()} or {@link #ofServerOrMember()}.
+     * @return the one that was told, or that of the directory if it is there; null for none.
+     */
+    public @Nullable Path configurationFile(final Path path) {
+        if (configuration != null) {
+            return configuration;
+        }
+        final Path own = path.resolve(Settings.FILE);
+        return Files.exists(own) ? own : null;
+    }
+
+    private static Path defaultPath() {
+        final String variable = variable();
+        return variable.isEmpty() ? Path.of(System.getProperty("user.home"), ".stowage") : Path.of(variable);
+    }
+
+    private static String variable() {
+        return Typed.value(Objects.requireNonNullElse(System.getenv(Settings.DIRECTORY_VARIABLE), ""));
+    }
+
+    private static String reason(final IOException e) {
+        return e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage();
+    }
+}

@@ -1,0 +1,158 @@
+package io.stowage.tools.settings;
+
+import io.stowage.api.HttpsDoor;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.common.config.Settings;
+import io.stowage.console.Console;
+import io.stowage.engine.Limits;
+import io.stowage.probe.CpuSet;
+import io.stowage.server.LimitsFile;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import io.stowage.server.session.SessionContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the configuration into the context of a host. Most values go there as they are; those here have to be looked up or taken apart. */
+public final class ServerSettings {
+    private static final int MAX_PORT = 65_535;
+
+    private ServerSettings() {}
+
+    /** The context. */
+    public static StandaloneServer.Context context(final Settings settings, final Path directory) {
+        final StandaloneServer.Context context = new StandaloneServer.Context(
+                        config(settings, key -> !key.section().equals("cluster")))
+                .directory(directory)
+                .limits(limitsOfOne(settings, directory))
+                .datagramPort(datagramPort(settings))
+                .https(HttpsDoor::new);
+        context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
+        final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
+        if (!cluster.isEmpty()) {
+            context.clusterId(uuid(settings, cluster));
+        }
+        secrets(settings, directory, context.sessions());
+        return context;
+    }
+
+    /**
+     * The context of a member of a cluster.
+     *
+     * @param member number that was told; null: that of the configuration.
+     */
+    public static ClusterMemberContext memberContext(
+            final Settings settings, final Path directory, final @Nullable Integer member) {
+        final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
+        if (cluster.isEmpty()) {
+            throw settings.bad(
+                    Key.SERVER_CLUSTER_ID,
+                    "all members need the same UUID; 'stowage init --members' writes the files of all of them");
+        }
+        final ClusterMemberContext context = new ClusterMemberContext(
+                        config(settings, key -> key != Key.SERVER_MAX_BATCH_COMMANDS))
+                .directory(directory)
+                .clusterId(uuid(settings, cluster))
+                .members(settings.string(Key.CLUSTER_MEMBERS))
+                .https(HttpsDoor::new)
+                .memberId(member == null ? member(settings) : member);
+        context.admin(Console.on(
+                AdminEndpoint.of(
+                        settings, context.members().member(context.memberId()).ingress()),
+                context));
+        secrets(settings, directory, context.sessions());
+        return context;
+    }
+
+    private static HostConfig config(final Settings settings, final Predicate<Key> isUsed) {
+        final HostConfig config =
+                settings.config(Key.ofHosts().stream().filter(isUsed).toList());
+        final String cpus = config.text(Key.SERVER_CPUS);
+        try {
+            if (!cpus.isEmpty()) {
+                CpuSet.parse(cpus);
+            }
+        } catch (final IllegalArgumentException e) {
+            throw settings.bad(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is no list of CPUs"));
+        }
+        return config;
+    }
+
+    private static int datagramPort(final Settings settings) {
+        final String told = settings.string(Key.SERVER_DATAGRAM_PORT).strip().toLowerCase(Locale.ROOT);
+        final String endpoint = settings.string(Key.SERVER_ENDPOINT);
+        try {
+            if (told.equals("none") || endpoint.isEmpty()) {
+                return StandaloneServer.Context.NO_DATAGRAMS;
+            }
+            // The server says what is wrong with its endpoint, where something is.
+            final String own = endpoint.substring(endpoint.lastIndexOf(':') + 1);
+            final int port = told.equals("next") ? Protocol.nextPort(Integer.parseInt(own)) : Integer.parseInt(told);
+            if (port >= 0 && port <= MAX_PORT) {
+                return port;
+            }
+        } catch (final NumberFormatException notANumber) {
+            if (told.equals("next")) {
+                return StandaloneServer.Context.NO_DATAGRAMS;
+            }
+        }
+        throw settings.bad(Key.SERVER_DATAGRAM_PORT, "write next, none, or a port from 1 to " + MAX_PORT);
+    }
+
+    private static int member(final Settings settings) {
+        final String member = settings.string(Key.CLUSTER_MEMBER);
+        try {
+            return Integer.parseInt(member);
+        } catch (final NumberFormatException notANumber) {
+            throw settings.bad(
+                    Key.CLUSTER_MEMBER,
+                    "say which of the members " + settings.string(Key.CLUSTER_MEMBERS)
+                            + " this is: its number, here or by --member");
+        }
+    }
+
+    /** How much the engine holds; a journal is replayed with the limits it was written with. */
+    public static Limits limits(final Settings settings) {
+        return settings.config(Key.ofSection("limits")).limits();
+    }
+
+    /** Those of a server that stands alone: unless told otherwise, it goes on with as many extent managers as its directory has had room for. */
+    private static Limits limitsOfOne(final Settings settings, final Path directory) {
+        final Limits limits = limits(settings);
+        if (settings.isTold(Key.LIMIT_EXTENT_MANAGERS)) {
+            return limits;
+        }
+        final Limits kept = LimitsFile.read(directory);
+        return limits.withExtentManagers(
+                (kept == null ? StandaloneServer.Context.LIMITS_DEFAULT : kept).extentManagers());
+    }
+
+    private static void secrets(final Settings settings, final Path directory, final SessionContext sessions) {
+        final String configured = settings.string(Key.SERVER_SECRETS_FILE);
+        final Path file = directory.resolve(configured.isEmpty() ? DataDirectory.SECRETS : configured);
+        if (!configured.isEmpty() || Files.exists(file)) {
+            sessions.secretsFile(file);
+        } else {
+            sessions.awaitSecretsFile(file);
+        }
+        final String accounts = settings.string(Key.SERVER_ACCOUNTS_FILE);
+        if (!accounts.isEmpty()) {
+            sessions.accountsFile(directory.resolve(accounts));
+        }
+    }
+
+    private static UUID uuid(final Settings settings, final String text) {
+        try {
+            return UUID.fromString(text);
+        } catch (final IllegalArgumentException notAUuid) {
+            throw settings.bad(Key.SERVER_CLUSTER_ID, "it is not a UUID");
+        }
+    }
+}

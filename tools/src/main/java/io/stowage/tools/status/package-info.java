@@ -1,0 +1,5 @@
+/** {@code stowage status}. */
+@NullMarked
+package io.stowage.tools.status;
+
+import org.jspecify.annotations.NullMarked;

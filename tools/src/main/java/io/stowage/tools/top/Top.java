@@ -1,0 +1,89 @@
+package io.stowage.tools.top;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.common.status.Recovery;
+import io.stowage.common.text.Page;
+import io.stowage.server.health.Observation;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.cli.ScreenSize;
+import io.stowage.tools.connect.ClientCommand;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A live view of the whole cluster. */
+@Command(
+        name = "top",
+        description = {
+            "Watch the whole cluster: what is wrong, its load, its recovery, and the worst nodes and chunks first.",
+            "Needs no keys; Ctrl-C ends it. Without a screen it shows one page."
+        })
+public final class Top extends ClientCommand {
+    private static final double REDRAW_SECONDS = 2;
+
+    /** A look at all chunks costs the server time. */
+    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long FIRST_MS = 1_000;
+
+    @Option(names = "--once", description = "Show one page, after a second in which the load is measured.")
+    private boolean once;
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    private @Nullable ClusterStatus before;
+    private @Nullable Observation seen;
+    private @Nullable Recovery recovery;
+    private long lookedNs;
+
+    /** Made by picocli. */
+    public Top() {}
+
+    @Override
+    protected int run(final BlockingOperator operator) {
+        if (!once) {
+            output.live(REDRAW_SECONDS);
+        }
+        output.show(() -> page(operator), operator::poll);
+        return ExitCode.OK;
+    }
+
+    private Page page(final BlockingOperator operator) {
+        final ClusterStatus earlier = before == null ? first(operator) : before;
+        final ClusterStatus now = operator.status();
+        before = now;
+        Observation looked = seen;
+        Recovery recovering = recovery;
+        if (looked == null || recovering == null || System.nanoTime() - lookedNs > LOOK_NS) {
+            looked = observe(operator).withFleet(operator);
+            recovering = Recovery.of(operator, looked);
+            seen = looked;
+            recovery = recovering;
+            lookedNs = System.nanoTime();
+        }
+        final TopPage page = new TopPage(looked, Rates.between(earlier, now), now, recovering);
+        final int height = terminal().isScreen() ? terminal().size().height() : ScreenSize.PAGE;
+        return Page.of(page.json(), look -> page.text(look, height));
+    }
+
+    /** The load is what changes between two looks. */
+    private static ClusterStatus first(final BlockingOperator operator) {
+        final ClusterStatus status = operator.status();
+        final long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(FIRST_MS)) {
+            operator.poll();
+            try {
+                TimeUnit.MILLISECONDS.sleep(20);
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return status;
+            }
+        }
+        return status;
+    }
+}

@@ -1,0 +1,221 @@
+package io.stowage.tools.top;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+import io.stowage.common.status.HeadroomWords;
+import io.stowage.common.status.Recovery;
+import io.stowage.common.status.SafetyJson;
+import io.stowage.common.status.StatusPage;
+import io.stowage.common.status.Usage;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Level;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalWords;
+import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Table;
+import io.stowage.tools.health.HealthCommand;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One page of the live view.
+ *
+ * @param seen     a look at everything, some seconds old.
+ * @param rates    of the last seconds.
+ * @param status   as it is now.
+ * @param recovery as old as the look.
+ */
+public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery recovery) {
+    private static final int BAR_WIDTH = 16;
+    private static final int FINDINGS = 4;
+    private static final int LISTED = 20;
+
+    /** Head and empty line of each table. */
+    private static final int AROUND_TABLES = 4;
+
+    private static final int LEAST_ROWS = 2;
+
+    /** A node with its chunks, and how much is wrong with them. */
+    private record Host(NodeRow node, Usage usage, int trouble) {}
+
+    Map<String, @Nullable Object> json() {
+        final Map<String, @Nullable Object> json = Diagnosis.of(seen).page();
+        json.put("time", status.timeMs());
+        json.put("commandsPerSecond", rates.commands());
+        json.put("logBytesPerSecond", rates.logBytes());
+        json.put("allocatedPerSecond", rates.allocated());
+        json.put("missing", recovery.known().segments());
+        json.put("fill", fill().json());
+        json.putAll(SafetyJson.of(seen.safety()));
+        json.put("repositions", seen.steering().repositions());
+        json.put(
+                "worstNodes",
+                hosts().stream().limit(LISTED).map(host -> host.node().node()).toList());
+        json.put(
+                "worstChunks",
+                chunks().stream().limit(LISTED).map(ChunkRow::chunk).toList());
+        return json;
+    }
+
+    /** No longer than a screen is high. */
+    public String text(final Look look, final int height) {
+        final List<String> lines = new ArrayList<>(head(look));
+        final Diagnosis diagnosis = Diagnosis.of(seen);
+        diagnosis.findings().stream()
+                .limit(FINDINGS)
+                .forEach(finding -> lines.add(cut("          " + finding.text(), look)));
+        if (diagnosis.findings().size() > FINDINGS) {
+            lines.add("          and " + (diagnosis.findings().size() - FINDINGS) + " more: stowage health");
+        }
+        seen.safety().pools().stream()
+                .filter(pool -> !pool.isEmpty())
+                .min(PoolSafety.WORST_FIRST)
+                .ifPresent(pool -> addSafety(lines, pool, look));
+        // The last line is the cursor's.
+        final int rows = Math.max(2 * LEAST_ROWS, height - 1 - lines.size() - AROUND_TABLES);
+        final int hostRows = Math.max(LEAST_ROWS, Math.min(rows / 3, hosts().size()));
+        lines.add("");
+        lines.add(table(hosts(), hostRows, hostColumns(), look));
+        lines.add("");
+        lines.add(table(chunks(), rows - hostRows, chunkColumns(), look));
+        return String.join("\n", lines);
+    }
+
+    private List<String> head(final Look look) {
+        final Level level = Diagnosis.of(seen).level();
+        final Fill fill = fill();
+        return List.of(
+                "health    " + HealthCommand.text(level, look.hasColour()) + "   "
+                        + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
+                cut(
+                        "chunks    " + Text.count(status.chunks()) + ": " + Text.count(status.eligible())
+                                + " in service, " + Text.count(status.disconnected()) + " silent, "
+                                + Text.count(status.lost()) + " lost, " + Text.count(status.isolated()) + " isolated",
+                        look),
+                cut(
+                        "on        " + Text.count(status.nodes(), "node") + ", " + Text.count(status.racks(), "rack")
+                                + ", " + Text.count(status.zones(), "zone") + "; "
+                                + Text.count(status.ems(), "extent manager"),
+                        look),
+                cut(
+                        "space     " + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable()
+                                + ", " + (rates.allocated() < 0 ? "" : "+") + Text.bytes(rates.allocated()) + "/s",
+                        look),
+                cut("          " + fill.raw(), look),
+                cut(
+                        "load      " + Text.count(rates.commands()) + " commands/s, " + Text.bytes(rates.logBytes())
+                                + "/s of log",
+                        look),
+                cut("recovery  " + recovery.brief(), look));
+    }
+
+    /** The screen has space for one pool: the one that survives least. */
+    private void addSafety(final List<String> lines, final PoolSafety pool, final Look look) {
+        final Tier tier = pool.row().tier();
+        final String label =
+                StatusPage.label(pool.name(), tier, seen.safety().pools().size());
+        lines.add(cut("survives  " + label + SurvivalWords.statement(pool), look));
+        seen.headroom().stream()
+                .filter(row -> row.pool() == pool.row().pool() && row.tier() == tier)
+                .forEach(row -> lines.add(cut(
+                        "rebuild   " + label + HeadroomWords.rebuild(row, seen).getFirst(), look)));
+    }
+
+    /** Of all pools and both tiers. */
+    private Fill fill() {
+        return Fill.of(seen.headroom(), seen.fleet(), row -> true);
+    }
+
+    /** A line that goes on below would push the last ones off the screen. */
+    private static String cut(final String line, final Look look) {
+        return line.length() <= look.width() ? line : line.substring(0, look.width() - 3) + "...";
+    }
+
+    private static <T> String table(final List<T> all, final int rows, final List<Column<T>> columns, final Look look) {
+        final String table = Table.of(all.subList(0, Math.min(rows, all.size())), columns, look);
+        final int note = table.lastIndexOf("\nnot shown: ");
+        return note < 0 ? table : table.substring(0, note);
+    }
+
+    private List<Host> hosts() {
+        final Map<Integer, Usage> usage = Usage.by(seen.fleet().chunks(), ChunkRow::node);
+        final Map<Integer, Integer> trouble = seen.fleet().chunks().stream()
+                .collect(Collectors.groupingBy(ChunkRow::node, Collectors.summingInt(TopPage::trouble)));
+        return seen.fleet().nodes().stream()
+                .map(node -> new Host(
+                        node, usage.getOrDefault(node.node(), Usage.NONE), trouble.getOrDefault(node.node(), 0)))
+                .sorted(Comparator.comparingInt(Host::trouble)
+                        .thenComparingDouble(host -> full(
+                                host.usage().capacityAllocated(), host.usage().capacityBytes()))
+                        .reversed())
+                .toList();
+    }
+
+    private List<ChunkRow> chunks() {
+        return seen.fleet().chunks().stream()
+                .sorted(Comparator.comparingInt(TopPage::trouble)
+                        .thenComparingDouble(chunk -> full(chunk.capacityAllocated(), chunk.capacityBytes()))
+                        .reversed())
+                .toList();
+    }
+
+    /** The worst has the most. */
+    private static int trouble(final ChunkRow chunk) {
+        final int byHealth =
+                chunk.health() == Health.HEALTHY ? 0 : 10 + chunk.health().value();
+        return byHealth
+                + (chunk.isolation() == Isolation.SUBHEALTH ? 3 : 0)
+                + (chunk.adminState() == AdminState.IN_USE ? 0 : 2)
+                + (chunk.isolation() == Isolation.MAINTENANCE ? 1 : 0);
+    }
+
+    private static double full(final long allocated, final long capacity) {
+        return capacity <= 0 ? 0 : (double) allocated / capacity;
+    }
+
+    private static List<Column<Host>> hostColumns() {
+        return List.of(
+                Column.word(
+                        "NODE",
+                        host -> host.node().name().isEmpty()
+                                ? host.node().dataIp()
+                                : host.node().name()),
+                Column.<Host>word(
+                                "RACK",
+                                host -> host.node().zone() + '/' + host.node().rack())
+                        .minor(1),
+                Column.count("CHUNKS", host -> host.usage().chunks()),
+                Column.word("STATE", host -> host.usage().state()),
+                Column.<Host>size("ALLOCATED", host -> host.usage().capacityAllocated())
+                        .minor(2),
+                Column.share(
+                        "FULL",
+                        host -> host.usage().capacityAllocated(),
+                        host -> host.usage().capacityBytes()));
+    }
+
+    private List<Column<ChunkRow>> chunkColumns() {
+        return List.of(
+                Column.figure("CHUNK", ChunkRow::chunk),
+                Column.word("ADDRESS", seen.fleet()::name),
+                Column.word("STATE", Usage::state),
+                Column.ago("HEARD", ChunkRow::lastKeepAliveMs, status.timeMs()).minor(1),
+                Column.size("ALLOCATED", ChunkRow::capacityAllocated).minor(2),
+                Column.share("FULL", ChunkRow::capacityAllocated, ChunkRow::capacityBytes));
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code stowage top}. */
+@NullMarked
+package io.stowage.tools.top;
+
+import org.jspecify.annotations.NullMarked;

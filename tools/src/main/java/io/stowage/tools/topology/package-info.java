@@ -1,0 +1,5 @@
+/** {@code stowage topology}. */
+@NullMarked
+package io.stowage.tools.topology;
+
+import org.jspecify.annotations.NullMarked;

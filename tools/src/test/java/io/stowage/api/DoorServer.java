@@ -1,0 +1,155 @@
+package io.stowage.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
+import io.stowage.engine.Limits;
+import io.stowage.faults.Authority;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.door.HttpsSide;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
+import io.stowage.tools.settings.ServerSettings;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
+
+/** A server as {@code stowage serve} makes it, whose HTTPS side can be replaced while it runs: by one with other limits, or with no memory. */
+final class DoorServer implements AutoCloseable {
+    private static final int SEND_BUFFER_BYTES = 4_096;
+
+    private final StandaloneServer server;
+    private final Function<DoorHost, HttpsSide> usual;
+    private volatile @Nullable DoorHost host;
+    private volatile @Nullable HttpsSide side;
+    private volatile @Nullable Channel newest;
+    private boolean isUsual = true;
+
+    DoorServer(final Path directory, final Authority authority, final Authority.Issued own) {
+        final Map<String, String> told = settings(own, 0);
+        told.put("server.endpoint", "localhost:0");
+        told.put("tls.client-ca", authority.ca().toString());
+        final StandaloneServer.Context context = ServerSettings.context(Settings.load(null, told), directory)
+                .limits(Limits.small())
+                .idleStrategy(IdleStrategyKind.BACKOFF);
+        context.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(60));
+        context.sessions().maxSessions(256).sessionTimeoutNs(TimeUnit.SECONDS.toNanos(60));
+        usual = Objects.requireNonNull(context.https());
+        server = StandaloneServer.launch(context.https(this::open));
+    }
+
+    static Map<String, String> settings(final Authority.Issued own, final int port) {
+        return new HashMap<>(Map.of(
+                "admin.endpoint",
+                "none",
+                "tls.endpoint",
+                "localhost:" + port,
+                "tls.certificate",
+                own.certificate().toString(),
+                "tls.key",
+                own.key().toString()));
+    }
+
+    static String bearer(final Secrets secrets, final Role role) {
+        return "Authorization: Bearer " + HexFormat.of().formatHex(Objects.requireNonNull(secrets.of(role)));
+    }
+
+    static Path write(final Path file, final Secrets secrets) {
+        SecretsFile.write(file, secrets);
+        return file;
+    }
+
+    /** Three nodes with a chunk of 1 TiB each, which stay healthy without keepalives. */
+    static void fill(final RawHttps door, final String operator, final String agent) {
+        for (final String key : new String[] {"RECOVER_DELAY_MS", "CHUNK_SESSION_TIMEOUT_MS"}) {
+            final String line = "{\"command\":\"setConfig\",\"key\":\"" + key + "\",\"value\":3600000}";
+            assertThat(door.post(line, operator).complaint()).startsWith("200");
+        }
+        for (int n = 1; n <= 3; n++) {
+            """
+            {"command":"registerNode","name":"n@","dataIp":"10.0.0.@","zone":"z1","rack":"r@"}
+            {"command":"registerChunk","ip":"10.0.0.@","port":10201}
+            {"command":"keepAlive","chunk":@,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
+            """.replace("@", Integer.toString(n)).lines().forEach(
+                    line -> assertThat(door.post(line, agent).complaint()).startsWith("200"));
+        }
+    }
+
+    static void await(final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
+        final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadlineNs).as("time is up").isNegative();
+            idle.idle();
+        }
+    }
+
+    int port() {
+        return server.tlsPort();
+    }
+
+    DoorHost host() {
+        return Objects.requireNonNull(host);
+    }
+
+    /** The server's end of the connection that came last. */
+    Channel newest() {
+        return Objects.requireNonNull(newest);
+    }
+
+    /** For new connections. The sessions and kept answers of the side before are gone. */
+    void replace(final Function<DoorHost, HttpsSide> next) {
+        Objects.requireNonNull(side).close();
+        side = next.apply(host());
+        isUsual = false;
+    }
+
+    void reset() {
+        replace(usual);
+        isUsual = true;
+    }
+
+    /** The usual side again; one that is there keeps its sessions. */
+    void restore() {
+        if (!isUsual) {
+            reset();
+        }
+    }
+
+    private HttpsSide open(final DoorHost behind) {
+        host = behind;
+        side = usual.apply(behind);
+        return new HttpsSide() {
+            @Override
+            public void accept(final Channel channel, final Caller caller) {
+                // So that an answer of modest length waits for a caller that does not read.
+                channel.config().setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES);
+                newest = channel;
+                Objects.requireNonNull(side).accept(channel, caller);
+            }
+
+            @Override
+            public void close() {
+                Objects.requireNonNull(side).close();
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

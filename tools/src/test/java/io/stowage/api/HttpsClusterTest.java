@@ -1,0 +1,128 @@
+package io.stowage.api;
+
+import static io.stowage.api.DoorServer.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
+import io.stowage.engine.Limits;
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.session.Secrets;
+import io.stowage.tools.settings.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** JSON over HTTPS at three members in this process. */
+@Tag("long")
+@Timeout(600)
+class HttpsClusterTest {
+    private static final List<Integer> IDS = List.of(0, 1, 2);
+    private static final int PORTS_APART = 10;
+    private static final String RESERVE = """
+            {"command":"reserveForAllocation","em":1,"version":1,
+             "items":[{"tier":"CAPACITY","provision":"THICK","replicas":3,"extents":3}]}""";
+    private static final String FREE = """
+            {"command":"freeForAllocation","em":1,"version":1,"tier":"CAPACITY","provision":"THICK",
+             "segmentBytes":268435456,"chunks":[1,2,3]}""";
+
+    @TempDir
+    private Path directory;
+
+    private final SecureRandom random = new SecureRandom();
+    private final Secrets secrets = Secrets.generate(random).withMembers(random, IDS);
+    private final List<ClusterMember> members = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(members);
+    }
+
+    @Test
+    void shouldLeadTheExamplesToTheLeaderAndGiveBackOnceAcrossLeaders() throws IOException, InterruptedException {
+        // given
+        final Authority authority = new Authority(directory.resolve("ca"));
+        final Authority.Issued own = authority.server();
+        final SSLContext tls = new TlsFiles(authority.ca(), null, null).read();
+        final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
+        final int port = FreePorts.inARow(IDS.size() * PORTS_APART);
+        for (final int id : IDS) {
+            members.add(ClusterMember.launch(context(id, port, own)));
+        }
+        final ClusterMember first = awaitLeader();
+        try (RawHttps door = new RawHttps(tls, first.tlsPort())) {
+            DoorServer.fill(door, DoorServer.bearer(secrets, Role.OPERATOR), DoorServer.bearer(secrets, Role.CHUNK));
+            door.post("{\"command\":\"connectEm\",\"em\":1}", manager);
+            door.post(RESERVE, manager);
+            assertThat(door.post(FREE, manager, "Idempotency-Key: k").verdict()).isEqualTo("200 OK");
+        }
+
+        // when: the examples ask a follower
+        final PageExamples examples = new PageExamples(
+                members.get((first.memberId() + 1) % IDS.size()).tlsPort(),
+                authority.ca(),
+                DoorServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
+        assertThat(examples.withCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
+        assertThat(examples.withPython()).hasSize(2).allMatch(line -> line.startsWith("OK"));
+
+        // when: the leader ends, and the give-back is repeated at the next
+        members.remove(first);
+        first.close();
+        try (RawHttps door = new RawHttps(tls, awaitLeader().tlsPort())) {
+            assertThat(door.post(FREE, manager, "Idempotency-Key: k").verdict()).isEqualTo("200 OK");
+
+            // then
+            assertThat(door.get("/v1/reservations?em=1", manager)
+                            .json()
+                            .at("/rows/0/segments")
+                            .intValue())
+                    .isEqualTo(6);
+        }
+    }
+
+    private ClusterMember awaitLeader() {
+        await(() -> members.stream().anyMatch(ClusterMember::isLeader)
+                && members.stream().map(ClusterMember::leaderMember).distinct().count() == 1);
+        return members.stream().filter(ClusterMember::isLeader).findFirst().orElseThrow();
+    }
+
+    private ClusterMemberContext context(final int id, final int port, final Authority.Issued own) throws IOException {
+        final Path home = Files.createDirectory(directory.resolve("member-" + id));
+        DoorServer.write(home.resolve("secrets"), secrets);
+        final Map<String, String> told = DoorServer.settings(own, port + PORTS_APART * id + 1);
+        told.put("server.cluster-id", new UUID(1, 2).toString());
+        told.put(
+                "cluster.members",
+                IDS.stream()
+                        .map(each -> each + "=localhost:" + (port + PORTS_APART * each))
+                        .collect(Collectors.joining(",")));
+        final ClusterMemberContext context = ServerSettings.memberContext(Settings.load(null, told), home, id)
+                .limits(Limits.small())
+                .idleStrategy(IdleStrategyKind.BACKOFF);
+        context.elections()
+                .electionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
+                .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(10));
+        context.media().livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
+        context.sessions().maxSessions(64);
+        return context;
+    }
+}

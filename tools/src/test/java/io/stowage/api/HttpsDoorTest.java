@@ -1,0 +1,691 @@
+package io.stowage.api;
+
+import static io.stowage.api.DoorServer.await;
+import static io.stowage.api.RawHttps.head;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.stowage.api.RawHttps.Response;
+import io.stowage.client.TlsFiles;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
+import io.stowage.faults.Authority;
+import io.stowage.scenario.ScenarioRunner;
+import io.stowage.scenario.ServerTarget;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.Refusals;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
+import org.agrona.CloseHelper;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** JSON over HTTPS at one server with three chunks. Each test has extent managers of its own. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HttpsDoorTest {
+    private static final String STATUS = "{\"command\":\"status\"}";
+    private static final String CONTINUE = "Expect: 100-continue";
+    private static final long EXTENT_BYTES = 256L << 20;
+    private static final Duration LONG = Duration.ofMinutes(5);
+    private static final Duration SHORT = Duration.ofMillis(200);
+
+    private final Secrets secrets = Secrets.generate(new SecureRandom());
+    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
+    private final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
+    private final String agent = DoorServer.bearer(secrets, Role.CHUNK);
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private Path scratch;
+    private Authority authority;
+    private Authority.Issued own;
+    private SSLContext tls;
+    private DoorServer server;
+
+    @BeforeAll
+    void launch(@TempDir final Path directory) throws IOException {
+        scratch = directory;
+        authority = new Authority(directory.resolve("ca"));
+        own = authority.server();
+        tls = new TlsFiles(authority.ca(), null, null).read();
+        final Path data = Files.createDirectory(directory.resolve("data"));
+        DoorServer.write(data.resolve("secrets"), secrets);
+        server = new DoorServer(data, authority, own);
+        DoorServer.fill(connect(), operator, agent);
+    }
+
+    @AfterEach
+    void tidy() {
+        CloseHelper.closeAll(opened);
+        opened.clear();
+        server.restore();
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.close(server);
+    }
+
+    @Test
+    void shouldRunTheManualsExampleForCurl() throws IOException, InterruptedException {
+        final List<JsonNode> answers = examples().withCurl().stream()
+                .map(JsonMapper.shared()::readTree)
+                .toList();
+
+        assertThat(answers)
+                .hasSize(7)
+                .allMatch(answer -> answer.get("result").stringValue().equals("OK"));
+        final JsonNode shown = JsonMapper.shared().readTree(PageExamples.of("json"));
+        assertThat(answers.get(3).propertyNames()).containsExactlyElementsOf(shown.propertyNames());
+        assertThat(answers.get(3).at("/items/0").propertyNames())
+                .containsExactlyElementsOf(shown.at("/items/0").propertyNames());
+        assertThat(row(7).get("reportedBytes").longValue()).isEqualTo(3 * EXTENT_BYTES);
+        assertThat(pendingExtents(7)).isZero();
+    }
+
+    @Test
+    void shouldRunTheManualsExampleForPython() throws IOException, InterruptedException {
+        final List<String> printed = examples().withPython();
+
+        assertThat(printed.getFirst()).isEqualTo("OK [1, 2, 3]");
+        assertThat(printed.getLast()).startsWith("OK [[");
+        assertThat(row(8).get("reportedBytes").longValue()).isEqualTo(3 * 2 * EXTENT_BYTES);
+        assertThat(pendingExtents(8)).isZero();
+    }
+
+    @Test
+    void shouldAnswerAsAScenarioDoes() {
+        final RawHttps door = connect();
+        try (ServerTarget target = new ServerTarget(
+                BlockingOperator.connect(server.host().newSession(Role.OPERATOR), TimeUnit.SECONDS.toNanos(90)))) {
+            final ScenarioRunner scenario = new ScenarioRunner(target);
+            for (final String line : List.of(
+                    "{\"command\":\"nodes\"}",
+                    "{\"command\":\"config\"}",
+                    "{\"command\":\"removeChunk\",\"chunk\":99}")) {
+                assertThat(timeless(door.post(line, operator).body())).isEqualTo(timeless(scenario.runLine(line)));
+            }
+        }
+        assertThat(door.get("/v1/space?chunk=2", manager).json().findValuesAsString("chunk"))
+                .containsOnly("2");
+    }
+
+    @Test
+    void shouldServeSpreadAndTheStopLock() {
+        final RawHttps door = connect();
+
+        assertThat(door.get("/v1/spread", operator).json().at("/rows/0/racks").propertyNames())
+                .containsExactly("none", "one", "two", "more");
+        assertThat(door.get("/v1/stopLock", operator).json().get("owner").asLong())
+                .isZero();
+    }
+
+    @Test
+    void shouldTellTheResultByItsStatus() {
+        final RawHttps door = connect();
+
+        assertThat(door.post(reserve(10, 1, 1), manager).verdict()).isEqualTo("404 UNKNOWN_EM");
+        assertThat(door.post(connectEm(10, 1), manager).verdict()).isEqualTo("200 OK");
+        assertThat(door.post(reserve(10, 0, 1), manager).verdict()).isEqualTo("400 MALFORMED");
+        assertThat(door.post(reserve(10, 1, 5_000), manager).verdict()).isEqualTo("507 NO_SPACE");
+        assertThat(door.post(report(10, 2), manager).verdict()).isEqualTo("200 OK");
+        assertThat(door.post(reserve(10, 1, 1), manager).verdict()).isEqualTo("409 STALE_VERSION");
+        assertThat(door.post(connectEm(10, 2), manager).verdict()).isEqualTo("200 OK");
+        assertThat(door.post(reserve(10, 2, 1), manager).verdict()).isEqualTo("409 FENCED");
+    }
+
+    @Test
+    void shouldRefuseWhatSteersAScenarioAndNameWhatIsWrongWithALine() {
+        final RawHttps door = connect();
+        """
+        {"tick":1000}                                         | 'tick' steers a scenario
+        {"restart":"log"}                                     | 'restart' steers a scenario
+        {"expect":{"result":"OK"}}                            | 'expect' steers a scenario
+        {"command":"sessionClosed","sessionId":0}             | 'sessionClosed' is an entry that only the server
+        {"command":"startAfresh","ems":[1]}                   | 'startAfresh' is an entry that only the server
+        {"command":"status","session":0}                      | field 'session' steers a scenario
+        {"command":"status","after":5}                        | field 'after' steers a scenario
+        {"command":"status","correlationId":5}                | field 'correlationId' steers a scenario
+        {"command":"emHeartbeat"}                             | field 'em' is missing; each request names
+        {"command":"emHeartbeat","em":0}                      | the id of an extent manager is a number from 1
+        {"command":"keepAlive","chunk":1,"fence":"last"}      | field 'fence' cannot be "last"
+        {"command":"statsu"}                                  | unknown command 'statsu'
+        {"command":"status","role":"KING"}                    | field 'role' must be one of
+        {"command":"status"} {"command":"status"}             | not JSON
+        [{"command":"status"}]                                | a request is a JSON object with a 'command'
+        null                                                  | a request is a JSON object with a 'command'
+        %7B%22command%22%3A%22status%22%7D                    | the body is URL-encoded
+        '{command:status}'                                    | the shell has changed the quotes
+                                                              | the body is empty
+        """.lines().map(row -> row.split(" *\\| ", 2)).forEach(
+                row -> assertThat(door.post(row[0], manager).complaint()).startsWith("400 " + row[1]));
+        assertThat(door.post("[".repeat(10_000), manager).complaint()).startsWith("400 more than a line may have");
+    }
+
+    @Test
+    void shouldReadBodiesAsPeopleSendThem() {
+        final RawHttps door = connect();
+        final String pretty = "{\r\n  \"command\": \"createPool\",\r\n  \"name\": \"Zürich\"\r\n}\r\n";
+        final List<Response> answers = new ArrayList<>();
+        for (final byte[] body : List.of(
+                pretty.getBytes(UTF_8),
+                ('\uFEFF' + pretty).getBytes(UTF_8),
+                ('\uFEFF' + pretty).getBytes(UTF_16LE),
+                pretty.getBytes(UTF_16LE),
+                pretty.getBytes(UTF_16))) {
+            answers.add(door.sendPost(body, operator, "Content-Type: application/x-www-form-urlencoded")
+                    .read());
+        }
+        final int length = pretty.getBytes(UTF_8).length;
+        assertThat(door.send(head("POST /v1", operator, CONTINUE, "Content-Length: " + length))
+                        .read()
+                        .status())
+                .isEqualTo(100);
+        answers.add(door.send(pretty).read());
+        answers.add(door.send(head("POST /v1/", operator, "Transfer-Encoding: chunked"))
+                .send("1\r\n{\r\n" + Integer.toHexString(length - 1) + "\r\n" + pretty.substring(1) + "\r\n0\r\n\r\n")
+                .read());
+
+        assertThat(answers)
+                .extracting(answer -> timeless(answer.body()))
+                .containsOnly(timeless(answers.getFirst().body()));
+        assertThat(door.get("/v1/pools", operator).body()).containsOnlyOnce("Zürich");
+        assertThat(door.sendPost(pretty.getBytes(ISO_8859_1), operator).read().complaint())
+                .startsWith("400 the body is neither UTF-8 nor UTF-16");
+        assertThat(door.post(pretty.replace("\",", "\""), operator).complaint())
+                .startsWith("400 not JSON at line 3, column 3");
+    }
+
+    @Test
+    void shouldNameWhatIsWrongWithTheHttp() {
+        assertThat(connect().get("/status", operator).complaint()).startsWith("404 there is no such address; POST");
+        assertThat(connect().get("/v1", operator).headers()).containsEntry("allow", "POST");
+        assertThat(connect().get("/v1/removeEm?em=7", operator).complaint())
+                .startsWith("405 'removeEm' changes the state");
+        assertThat(connect().get("/v1/status?command=removeEm", operator).complaint())
+                .isEqualTo("400 the address names 'command' twice");
+        assertThat(connect().get("/v1/space?chunk=%z", operator).complaint()).startsWith("400 the address has a '%'");
+        assertThat(connect().post(STATUS, operator, "Content-Encoding: gzip").status())
+                .isEqualTo(415);
+        assertThat(connect()
+                        .post(STATUS, operator, "Content-Type: multipart/form-data")
+                        .status())
+                .isEqualTo(415);
+        assertThat(connect().post(STATUS, operator, "Idempotency-Key: ").complaint())
+                .startsWith("400 send one Idempotency-Key");
+        assertThat(connect()
+                        .post(STATUS, operator, "Long: " + "x".repeat(9_000))
+                        .status())
+                .isEqualTo(431);
+        assertThat(connect().post(STATUS, operator, "Content-Length: 3").complaint())
+                .startsWith("400 this is not well-formed HTTP");
+        assertThat(connect().send("{\"command\":\"status\"}\n").read().complaint())
+                .startsWith("400 this is not well-formed HTTP");
+    }
+
+    @Test
+    void shouldRefuseAStrangerAndNoteIt() {
+        final Refusals refusals = server.host().context().sessions().refusals();
+        final long before = refusals.secretCount();
+        final String wrong = DoorServer.bearer(Secrets.generate(new SecureRandom()), Role.OPERATOR);
+        final List<String> headers = List.of(
+                "Accept: */*",
+                wrong,
+                operator.substring(0, operator.length() - 2),
+                "Authorization: Bearer ",
+                DoorServer.bearer(secrets, Role.MEMBER));
+
+        for (final String header : headers) {
+            final Response answer = connect().post(STATUS, header);
+            assertThat(answer.verdict()).isEqualTo("401 NOT_AUTHORISED");
+            assertThat(answer.headers()).containsEntry("www-authenticate", "Bearer");
+            assertThat(answer.body()).doesNotContainPattern("[0-9a-f]{8}");
+        }
+
+        assertThat(refusals.secretCount() - before).isEqualTo(headers.size());
+        assertThat(refusals.lockouts()).extracting(Refusals.Lockout::address).containsExactly("127.0.0.1");
+        assertThat(connect()
+                        .post(STATUS, operator.replace("Bearer ", "bearer OPERATOR="))
+                        .status())
+                .isEqualTo(200);
+        assertThat(refusals.lockouts()).isEmpty();
+    }
+
+    @Test
+    void shouldHoldACallerToTheRoleOfItsSecret() {
+        final RawHttps door = connect();
+        final String createPool = "{\"command\":\"createPool\",\"name\":\"forbidden\"";
+
+        for (final String secret : List.of(manager, agent, DoorServer.bearer(secrets, Role.SERVICE_MANAGER))) {
+            assertThat(door.post(createPool + "}", secret).verdict()).isEqualTo("403 NOT_AUTHORISED");
+            assertThat(door.post(createPool + ",\"role\":\"OPERATOR\"}", secret).verdict())
+                    .isEqualTo("403 NOT_AUTHORISED");
+        }
+        assertThat(door.post(createPool + ",\"role\":\"MEMBER\"}", operator).status())
+                .isEqualTo(403);
+        assertThat(door.post(STATUS, agent).status()).isEqualTo(403);
+        assertThat(door.post(connectEm(11, 1), agent).status()).isEqualTo(403);
+        assertThat(door.get("/v1/pools", manager).body()).contains("default").doesNotContain("forbidden");
+    }
+
+    @Test
+    void shouldTakeTheRoleOfACertificate() {
+        final Authority.Issued files = authority.client("extent-manager");
+        final RawHttps door = keep(
+                new RawHttps(new TlsFiles(authority.ca(), files.certificate(), files.key()).read(), server.port()));
+
+        assertThat(door.post(connectEm(12, 1)).status()).isEqualTo(200);
+        assertThat(door.post("{\"command\":\"removeEm\",\"em\":12}").status()).isEqualTo(403);
+        assertThat(door.post("{\"command\":\"removeEm\",\"em\":12}", operator).status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void shouldServeOnlyItsOwnMachineWithoutSecretsAndNoWebPage() throws IOException {
+        try (DoorServer open = new DoorServer(Files.createDirectory(scratch.resolve("open")), authority, own);
+                RawHttps door = new RawHttps(tls, open.port())) {
+            assertThat(door.post(connectEm(1, 1)).status()).isEqualTo(200);
+            assertThat(door.post("{\"command\":\"removeEm\",\"em\":1}").status())
+                    .isEqualTo(200);
+            assertThat(door.post("{\"command\":\"status\",\"role\":\"MEMBER\"}").status())
+                    .isEqualTo(403);
+            assertThat(door.post(connectEm(1, 1), "Origin: https://example.org").complaint())
+                    .startsWith("403 the request has an Origin header");
+
+            final Credentials credentials = new Credentials(
+                    () -> Secrets.NONE, open.host().context().sessions().refusals());
+            final InetAddress elsewhere = InetAddress.ofLiteral("192.0.2.1");
+            assertThatThrownBy(() -> credentials.rolesOf(new DefaultHttpHeaders(), elsewhere, Set.of()))
+                    .hasMessageStartingWith("401");
+            assertThat(credentials.rolesOf(new DefaultHttpHeaders(), elsewhere, Set.of(Role.MEMBER, Role.CHUNK)))
+                    .containsExactly(Role.CHUNK);
+        }
+    }
+
+    @Test
+    void shouldSendACallerOnToTheLeader() {
+        final AtomicInteger leader = new AtomicInteger(2);
+        final DoorHost.Leadership follower = new DoorHost.Leadership() {
+            @Override
+            public boolean isLeading() {
+                return false;
+            }
+
+            @Override
+            public int leaderMember() {
+                return leader.get();
+            }
+
+            @Override
+            public String doorOf(final int member, final int ownPort) {
+                return "m" + member + ".example.org:5709";
+            }
+        };
+        server.replace(host -> new HttpsDoor(
+                new DoorHost(host.context(), host.clusterId(), "aeron:ipc", follower, null, host.errors())));
+
+        final Response answer = connect().get("/v1/space?chunk=1", manager);
+
+        assertThat(answer.verdict()).isEqualTo("307 NOT_LEADER");
+        assertThat(answer.headers()).containsEntry("location", "https://m2.example.org:5709/v1/space?chunk=1");
+        assertThat(answer.json().get("leader").stringValue()).isEqualTo("m2.example.org:5709");
+        assertThat(connect().get("/v1/status").status()).isEqualTo(401);
+        leader.set(-1);
+        assertThat(connect().post(STATUS, manager).verdict()).isEqualTo("503 NOT_LEADER");
+    }
+
+    @Test
+    void shouldReserveOnceWhereAConnectionIsCut() {
+        final String key = "Idempotency-Key: cut";
+        final String line = reserve(13, 1, 1);
+        final RawHttps door = connect();
+        door.post(connectEm(13, 1), manager);
+
+        // when: cut in the middle of the request, then before its answer
+        connect()
+                .send(head("POST /v1", manager, key, "Content-Length: " + (line.length() + 1)) + line)
+                .close();
+        final RawHttps cut = connect().sendPost(line.getBytes(UTF_8), manager, key);
+        await(() -> pendingExtents(13) > 0);
+        cut.close();
+        final Response repeat = door.post(line.replace(",", ", "), manager, key);
+
+        // then
+        assertThat(repeat.headers()).containsEntry("idempotent-replayed", "true");
+        assertThat(repeat.json().at("/items/0/locations")).hasSize(1);
+        assertThat(pendingExtents(13)).isEqualTo(1);
+        assertThat(door.post(reserve(13, 1, 2), manager, key).complaint()).startsWith("422 this Idempotency-Key");
+    }
+
+    @Test
+    void shouldReserveOnceForRepeatsThatComeTogether() {
+        connect().post(connectEm(14, 1), manager);
+        final List<RawHttps> callers = List.of(connect(), connect(), connect());
+
+        callers.forEach(each -> each.sendPost(reserve(14, 1, 1).getBytes(UTF_8), manager, "Idempotency-Key: k"));
+
+        assertThat(callers.stream().map(each -> each.read().body()).distinct()).hasSize(1);
+        assertThat(pendingExtents(14)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldRepeatNeitherARefusalNorAPromiseThatHasEnded() {
+        final String key = "Idempotency-Key: k";
+        final RawHttps door = connect();
+        assertThat(door.post(reserve(15, 1, 1), manager, key).status()).isEqualTo(404);
+        door.post(connectEm(15, 1), manager);
+        assertThat(door.post(reserve(15, 1, 1), manager, key).status()).isEqualTo(200);
+
+        door.post(report(15, 2), manager);
+
+        assertThat(door.post(reserve(15, 1, 1), manager, key).verdict()).isEqualTo("409 STALE_VERSION");
+        door.post("{\"command\":\"removeEm\",\"em\":15}", operator);
+        assertThat(door.post(reserve(15, 1, 1), manager, key).verdict()).isEqualTo("409 STALE_VERSION");
+    }
+
+    @Test
+    void shouldCountAGiveBackOnceThoughTheDoorHasForgottenIt() {
+        final String free = """
+                {"command":"freeForAllocation","em":16,"version":1,"tier":"CAPACITY","provision":"THICK",
+                 "segmentBytes":268435456,"chunks":[1,2,3]}""";
+        connect().post(connectEm(16, 1), manager);
+        connect().post(reserve(16, 1, 5), manager);
+
+        for (int i = 0; i < 2; i++) {
+            server.reset();
+            assertThat(connect().post(free, manager, "Idempotency-Key: k").status())
+                    .isEqualTo(200);
+        }
+        assertThat(pendingExtents(16)).isEqualTo(4);
+
+        // Without a key they are two, though each is the first of its session.
+        for (int i = 0; i < 2; i++) {
+            server.reset();
+            connect().post(free, manager);
+        }
+        assertThat(pendingExtents(16)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldForgetTheOldestAnswers() {
+        final AtomicLong nowNs = new AtomicLong();
+        final FirstAnswers answers = new FirstAnswers(HttpsLimits.USUAL, nowNs::get);
+        final UUID line = new UUID(0, 0);
+        final Answer small = Refused.busy("").answer();
+        final Predicate<Integer> isKept = key -> answers.find(new UUID(0, key), line) != null;
+
+        for (int key = 0; key <= HttpsLimits.USUAL.keys(); key++) {
+            answers.keep(new UUID(0, key), line, small);
+        }
+        assertThat(isKept).rejects(0).accepts(1);
+        final Answer large =
+                Refused.busy("x".repeat(HttpsLimits.USUAL.keptBytes() - 1_000)).answer();
+        answers.keep(new UUID(0, -1), line, large);
+        assertThat(isKept).rejects(16_000).accepts(-1);
+        nowNs.set(HttpsLimits.USUAL.keptFor().toNanos() + 1);
+        assertThat(isKept).rejects(-1);
+    }
+
+    @Test
+    void shouldEndIdleSessionsAndThreadsAndConnectAgainByItself() {
+        limit(32, 1 << 20, 16, SHORT, LONG);
+        final RawHttps door = connect();
+        door.post("{\"command\":\"connectEm\",\"em\":17,\"incarnation\":3,\"capabilities\":6}", manager);
+        final String line = reserve(17, 1, 1).replace("\"em\"", "\"incarnation\":3,\"em\"");
+
+        await(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals(HttpsDoor.THREAD_NAME)));
+
+        assertThat(door.post(line.replace(":3,\"em", ":4,\"em"), manager).verdict())
+                .isEqualTo("404 UNKNOWN_EM");
+        assertThat(door.post(line, manager).verdict()).isEqualTo("200 OK");
+        assertThat(row(17).get("capabilities").intValue()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldLetTheOldestSessionGiveWay() {
+        limit(32, 1 << 20, 1, LONG, LONG);
+        final RawHttps door = connect();
+        door.post(connectEm(18, 1), manager);
+        final String unfinished = "{\"command\":\"reportSpaceRows\",\"em\":18,\"version\":1,\"rows\":[]}";
+        door.post("{\"command\":\"reportSpaceBegin\",\"em\":18,\"version\":1}", manager);
+        assertThat(door.post(unfinished, manager).verdict()).isEqualTo("200 OK");
+
+        assertThat(door.post(STATUS, manager).status()).isEqualTo(200);
+
+        // A report ends with its session.
+        assertThat(door.post(unfinished, manager).verdict()).isEqualTo("409 LEDGER_MISMATCH");
+        assertThat(door.post(reserve(18, 1, 1), manager).status()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldSayThatAnOutcomeIsUnknownWhereNoAnswerComes() {
+        final AtomicBoolean givesUp = new AtomicBoolean();
+        try (KeptSession session = new KeptSession(() -> server.host().newSession(Role.OPERATOR), LONG, givesUp::get)) {
+            new Conversation(session, new Speaker(Role.OPERATOR, 0), 1, 0)
+                    .queries()
+                    .status();
+            givesUp.set(true);
+
+            // A frame that ends before its correlation id cannot be answered.
+            assertThatThrownBy(() -> session.call(new ExpandableArrayBuffer(), 8, 9))
+                    .hasMessageStartingWith("504");
+        }
+    }
+
+    @Test
+    void shouldRefuseARoleBeyondItsShareAndServeTheOthers() {
+        limit(3, 1 << 20, 16, LONG, LONG);
+        final RawHttps first = begin(manager, HttpsLimits.USUAL.bodyBytes(), 100);
+        begin(manager, HttpsLimits.USUAL.bodyBytes(), 100);
+
+        begin(manager, 1 << 20, 503);
+        begin(manager, 100, 100);
+        final Response refused = connect().post(STATUS, manager);
+
+        assertThat(refused.complaint()).startsWith("503 3 requests of this role are under way");
+        assertThat(refused.headers()).containsEntry("retry-after", "1");
+        assertThat(connect().post(STATUS, operator).status()).isEqualTo(200);
+        first.close();
+        await(() -> connect().post(STATUS, manager).status() == 200);
+    }
+
+    @Test
+    void shouldRefuseABodyThatIsTooLongWhileItsSenderGoesOn() {
+        final byte[] body = new byte[HttpsLimits.USUAL.bodyBytes() + 1];
+
+        begin(operator, body.length, 413);
+        assertThat(connect().sendPost(body, operator).read().complaint()).startsWith("413 the body is longer than");
+        assertThat(connect()
+                        .send(head("POST /v1", operator, "Transfer-Encoding: chunked"))
+                        .send(Integer.toHexString(body.length) + "\r\n")
+                        .send(body)
+                        .read()
+                        .status())
+                .isEqualTo(413);
+    }
+
+    @Test
+    void shouldRunOnlyTheFirstOfPipelinedRequests() {
+        connect().post(connectEm(19, 1), manager);
+        final String line = reserve(19, 1, 1);
+
+        final RawHttps door =
+                connect().send((head("POST /v1", manager, "Content-Length: " + line.length()) + line).repeat(3));
+
+        assertThat(door.read().headers()).containsEntry("connection", "close");
+        assertThat(pendingExtents(19)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldCutOffWhoIsSlowAndFreeItsPlace() {
+        connect().post(connectEm(20, 1), manager);
+        limit(1, 1 << 20, 16, LONG, SHORT);
+
+        eventually(door -> door.send("POST /v1 HTTP/1.1\r\n").endsInSilence());
+        eventually(door -> door.send(head("POST /v1", manager, "Content-Length: 9") + "{")
+                        .read()
+                        .status()
+                == 408);
+        eventually(door -> door.post(STATUS, manager).status() == 200 && door.endsInSilence());
+        eventually(door -> {
+            final String many = reserve(20, 1, 10_000).replace("\"replicas\"", "\"segmentBytes\":1048576,\"replicas\"");
+            // After a first answer this connection is the server's newest.
+            door.post(STATUS, manager);
+            door.sendPost(many.getBytes(UTF_8), manager);
+            await(() -> !server.newest().isOpen());
+            assertThatThrownBy(door::read).isInstanceOf(UncheckedIOException.class);
+            return pendingExtents(20) > 0;
+        });
+        eventually(door -> door.post(report(20, 2), manager).status() == 200);
+    }
+
+    @Test
+    void shouldGiveALongListingOnlyInPages() {
+        limit(32, 1_000, 16, LONG, LONG);
+        final RawHttps door = connect();
+        final int nodes = 300;
+        for (int n = 0; n < nodes; n++) {
+            door.post(
+                    "{\"command\":\"registerNode\",\"name\":\"x%d\",\"dataIp\":\"10.1.%d.%d\",\"zone\":\"z1\",\"rack\":\"r1\"}"
+                            .formatted(n, n / 100, 1 + n % 100),
+                    agent);
+        }
+
+        assertThat(door.get("/v1/nodes", manager).complaint()).startsWith("422 the listing is too long");
+
+        final List<String> names = new ArrayList<>();
+        int after = 0;
+        do {
+            final JsonNode page = door.get("/v1/nodes?after=" + after, manager).json();
+            names.addAll(page.findValuesAsString("name"));
+            after = page.get("next").intValue();
+        } while (after != 0);
+        assertThat(names).hasSize(3 + nodes).doesNotHaveDuplicates();
+        assertThat(door.get("/v1/space?after=0&pageSize=2", manager)
+                        .json()
+                        .get("next")
+                        .intValue())
+                .isPositive();
+    }
+
+    private PageExamples examples() throws IOException {
+        final Path file = Files.createTempDirectory(scratch, "client").resolve("secrets.extent-manager");
+        return new PageExamples(
+                server.port(), authority.ca(), DoorServer.write(file, secrets.only(Role.EXTENT_MANAGER)));
+    }
+
+    private void limit(
+            final int requests,
+            final int listingBytes,
+            final int sessions,
+            final Duration idle,
+            final Duration patience) {
+        final HttpsLimits usual = HttpsLimits.USUAL;
+        server.replace(host -> new HttpsDoor(
+                host,
+                new HttpsLimits(
+                        usual.bodyBytes(),
+                        requests,
+                        usual.bufferedBytes(),
+                        listingBytes,
+                        sessions,
+                        idle,
+                        usual.keys(),
+                        usual.keptBytes(),
+                        usual.keptFor(),
+                        patience,
+                        LONG)));
+    }
+
+    /** With so little patience the door may cut off a caller that is only on a slow machine: that one tries again. */
+    private void eventually(final Predicate<RawHttps> step) {
+        await(() -> {
+            try (RawHttps door = new RawHttps(tls, server.port())) {
+                return step.test(door);
+            } catch (final UncheckedIOException cutOff) {
+                return false;
+            }
+        });
+    }
+
+    /** Announces a body, and sends none. */
+    private RawHttps begin(final String secret, final int length, final int status) {
+        final RawHttps door = connect().send(head("POST /v1", secret, CONTINUE, "Content-Length: " + length));
+        assertThat(door.read().status()).isEqualTo(status);
+        return door;
+    }
+
+    private RawHttps connect() {
+        return keep(new RawHttps(tls, server.port()));
+    }
+
+    private RawHttps keep(final RawHttps door) {
+        opened.add(door);
+        return door;
+    }
+
+    private JsonNode row(final int em) {
+        try (RawHttps door = new RawHttps(tls, server.port())) {
+            return door.get("/v1/ems", operator)
+                    .json()
+                    .get("rows")
+                    .valueStream()
+                    .filter(row -> row.get("em").intValue() == em)
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /** Of three replicas. */
+    private long pendingExtents(final int em) {
+        return Math.ceilDiv(row(em).get("pendingBytes").longValue(), 3 * EXTENT_BYTES);
+    }
+
+    private static JsonNode timeless(final String answer) {
+        return ((ObjectNode) JsonMapper.shared().readTree(answer)).without("position");
+    }
+
+    private static String connectEm(final int em, final int incarnation) {
+        return "{\"command\":\"connectEm\",\"em\":%d,\"incarnation\":%d}".formatted(em, incarnation);
+    }
+
+    private static String reserve(final int em, final int version, final int extents) {
+        return """
+                {"command":"reserveForAllocation","em":%d,"version":%d,\
+                "items":[{"tier":"CAPACITY","provision":"THICK","replicas":3,"extents":%d}]}""".formatted(em, version, extents);
+    }
+
+    private static String report(final int em, final int version) {
+        return "{\"command\":\"reportSpace\",\"em\":%d,\"version\":%d,\"rows\":[]}".formatted(em, version);
+    }
+}

@@ -1,0 +1,50 @@
+package io.stowage.tools.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.Cli;
+import io.stowage.tools.released.OneMember;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+@Tag("slow")
+class ClusterSnapshotTest {
+    private static final int AT_ONCE = 3;
+    private static final int COMMANDS = 9;
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void shouldWaitForASnapshotThatIsUnderWay() throws InterruptedException, ExecutionException {
+        final Callable<String> command = this::snapshot;
+        try (OneMember member = OneMember.launch(root);
+                ExecutorService operators = Executors.newFixedThreadPool(AT_ONCE)) {
+            member.fill();
+
+            for (final Future<String> told : operators.invokeAll(Collections.nCopies(COMMANDS, command))) {
+                assertThat(told.get()).contains("and the leader has");
+            }
+        }
+    }
+
+    /** On a busy machine the member may answer too late, and an operator tries again. */
+    private String snapshot() {
+        Cli.Result result;
+        do {
+            result = Cli.run("cluster", "snapshot", "--dir", root.toString());
+            assertThat(result.err()).doesNotContain("SNAPSHOT", "could not save");
+        } while (!result.err().isEmpty());
+        return result.text();
+    }
+}

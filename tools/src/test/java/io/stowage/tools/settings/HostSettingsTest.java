@@ -1,0 +1,94 @@
+package io.stowage.tools.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.common.config.Settings;
+import io.stowage.server.ServerException;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import io.stowage.server.journal.SyncLevel;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the configuration says is what a host runs with. */
+class HostSettingsTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldWriteEachDefaultAsItIsDeclaredAndInsideItsRange() {
+        final HostConfig read = Settings.load(null, Map.of()).config(Key.ofHosts());
+
+        read.conclude();
+
+        assertThat(read).hasToString(new HostConfig().toString());
+    }
+
+    @Test
+    void shouldBringValuesOfEachKindToTheHost() {
+        final ClusterMemberContext member = member(Map.of(
+                "session.max-sessions", "7",
+                "cluster.log-keep-bytes", "3GiB",
+                "server.tick-interval", "2s",
+                "cluster.journal", "off",
+                "cluster.node", "beta",
+                "journal.sync", "Batch",
+                "server.datagram-port", "None"));
+
+        assertThat(member.sessions().maxSessions()).isEqualTo(7);
+        assertThat(member.log().keepBytes()).isEqualTo(3L << 30);
+        assertThat(member.tickIntervalMs()).isEqualTo(2_000);
+        assertThat(member.isJournalOn()).isFalse();
+        assertThat(member.node()).isEqualTo("beta");
+        assertThat(member.syncLevel()).isEqualTo(SyncLevel.BATCH);
+        assertThat(member.takesDatagrams()).isFalse();
+    }
+
+    @Test
+    void shouldNotReadWhatAHostDoesNotUse() {
+        final Settings settings =
+                Settings.load(null, Map.of("cluster.election-timeout", "soon", "agent.chunks", "some"));
+
+        final StandaloneServer.Context server =
+                ServerSettings.context(settings, directory).conclude();
+
+        assertThat(server.limits()).isEqualTo(StandaloneServer.Context.LIMITS_DEFAULT);
+        assertThat(member(Map.of("server.max-batch-commands", "0")).memberId()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            server.tick-interval        | 500us | tickIntervalMs must be positive: 0
+            media.liveness-timeout      | 1ms   | livenessTimeoutNs must be at least a second: 1000000
+            cluster.hash-interval-bytes | 1KiB  | hashIntervalBytes must be 0 or at least 4096: 1024
+            cluster.log-term-bytes      | 3MiB  | termLength of the log must be a power of two from 64 KiB to 1 GiB: 3145728
+            """)
+    void shouldRefuseAValueOutsideItsRange(final String key, final String value, final String message) {
+        assertThatThrownBy(() -> member(Map.of(key, value)))
+                .isInstanceOf(ServerException.class)
+                .hasMessage(message);
+    }
+
+    @Test
+    void shouldRefuseASmallSizeBeyond32Bits() {
+        assertThatThrownBy(() -> member(Map.of("media.term-bytes", "2GiB")))
+                .hasMessageEndingWith("cannot be used: it is larger than 2147483647 bytes");
+    }
+
+    private ClusterMemberContext member(final Map<String, String> told) {
+        final Map<String, String> all = new HashMap<>(told);
+        all.put("server.cluster-id", new UUID(1, 2).toString());
+        all.put("cluster.members", "0=localhost:5710");
+        return ServerSettings.memberContext(Settings.load(null, all), directory, 0)
+                .conclude();
+    }
+}
