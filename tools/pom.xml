@@ -129,7 +129,7 @@
           <execution>
             <!-- What the launcher puts on the class path, in a checkout and in the distribution. -->
             <id>libraries</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -317,6 +317,22 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- Saves a quarter of each command's start: docs/internals/decisions/0028-modules.md. -->
+            <id>cacheable-picocli</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/main/launcher/CacheableJar.java</argument>
+                <argument>${project.build.directory}/lib/picocli-${picocli.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>debian-changelog</id>
             <phase>prepare-package</phase>

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -39,6 +43,17 @@ class LauncherIT {
         assertThat(ended.err()).isEmpty();
         assertThat(ended.status()).isZero();
         assertThat(ended.out()).startsWith("stowage ");
+    }
+
+    @Test
+    void shouldShipPicocliInAFormThatTheClassCacheAccepts() throws Exception {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(ROOT.resolve("tools/target/lib"), "picocli-4*.jar");
+                FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
+            assertThat(ClassFile.of()
+                            .parse(jar.getPath("picocli/CommandLine.class"))
+                            .majorVersion())
+                    .isGreaterThanOrEqualTo(ClassFile.JAVA_6_VERSION);
+        }
     }
 
     @Test
