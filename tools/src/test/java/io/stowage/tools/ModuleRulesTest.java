@@ -1,5 +1,8 @@
 package io.stowage.tools;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,10 +18,13 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
+import io.stowage.server.HostContext;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds in all modules: dependencies between them point downwards only, and nothing but {@code main} ends the process. */
 class ModuleRulesTest {
@@ -30,26 +36,66 @@ class ModuleRulesTest {
     private static final Set<String> ENDING_CONTEXTS = Set.of(
             Aeron.Context.class.getName(), AeronArchive.Context.class.getName(), AeronCluster.Context.class.getName());
 
+    /** The diagram of the architecture page, by package; the native module's is {@code probe}. */
     @ParameterizedTest
     @CsvSource({
-        "codecs, engine client server sim tools probe",
-        "probe,  codecs engine client server sim tools",
-        "model,  engine client server sim tools probe",
-        "engine, model client server sim tools probe",
-        "client, engine server sim tools probe",
-        "server, model sim tools",
-        "sim,    server tools probe",
+        "codecs,   ''",
+        "probe,    ''",
+        "model,    codecs",
+        "engine,   codecs",
+        "client,   codecs",
+        "scenario, codecs engine client",
+        "server,   codecs probe engine client",
+        "common,   codecs probe engine client scenario server",
+        "api,      codecs engine client scenario server",
+        "planner,  codecs engine client scenario server common",
+        "console,  codecs engine client server common planner",
+        "agent,    codecs probe engine client server common",
+        "sim,      codecs model engine client scenario",
+        "tools,    codecs probe engine client scenario server common api planner console agent sim",
     })
-    void shouldUseOnlyWhatIsBelow(final String module, final String above) {
-        for (final String other : above.split(" ", -1)) {
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.stowage." + module + "..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("io.stowage." + other + "..")
-                    .check(STOWAGE);
-        }
+    void shouldUseOnlyWhatIsBelow(final String module, final String below) {
+        final String[] allowed = Stream.of((module + ' ' + below).strip().split(" ", -1))
+                .map(name -> "io.stowage." + name + "..")
+                .toArray(String[]::new);
+
+        classes()
+                .that()
+                .resideInAPackage("io.stowage." + module + "..")
+                .should()
+                .onlyDependOnClassesThat(resideOutsideOfPackage("io.stowage..").or(resideInAnyPackage(allowed)))
+                .check(STOWAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tools", "common", "planner", "scenario"})
+    void shouldHaveNoCycleBetweenThePackagesOfAModule(final String module) {
+        slices().matching("io.stowage.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(STOWAGE.that(resideInAPackage("io.stowage." + module + "..")));
+    }
+
+    @Test
+    void shouldParseCommandLinesOnlyInTheCommandLineModule() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.stowage.tools..", "io.stowage.examples..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("picocli..")
+                .check(STOWAGE);
+    }
+
+    @Test
+    void shouldKeepTheTlsListenerIndependentOfTheContextThatLaunchesIt() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.stowage.server.door")
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo(HostContext.class)
+                .check(STOWAGE);
     }
 
     /** What serves clients shares no code with them but the schema's. The door for TLS is itself a client of its host. */

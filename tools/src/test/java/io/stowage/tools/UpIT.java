@@ -2,7 +2,12 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +69,32 @@ class UpIT {
             server.terminate();
             server.await("Stopped in order at position ");
             server.awaitExit();
+        }
+    }
+
+    @Test
+    void shouldRunTheCommandsOfTheStartPage() throws IOException {
+        final String page = Files.readString(Path.of("..", "docs", "start.md"));
+        final List<List<String>> commands = page.lines()
+                .filter(line -> line.startsWith("    ./stowage "))
+                .map(line -> List.of(line.substring("    ./stowage ".length()).split(" ", -1)))
+                .toList();
+        // These start servers of their own, and are run by this class, DemoIT and ClusterUpIT.
+        final Set<String> ownServer = Set.of("up", "demo", "cluster");
+        final String directory = scratch.resolve("data").toString();
+
+        assertThat(commands).extracting(List::getFirst).contains("up", "alloc", "status");
+        try (ServerProcess server = up(directory)) {
+            server.await("stowage alloc");
+            for (final List<String> command : commands) {
+                final boolean isRun = !ownServer.contains(command.getFirst());
+                final List<String> more = isRun ? List.of("--dir", directory, "--timeout", "60") : List.of("--help");
+                assertThat(Cli.run(Stream.concat(command.stream(), more.stream())
+                                        .toArray(String[]::new))
+                                .status())
+                        .as("%s", command)
+                        .isZero();
+            }
         }
     }
 
