@@ -123,6 +123,8 @@ class AdminPortTest {
             assertThat(get(server, "/metrics?name%5B%5D=stowage_ready").body())
                     .contains("stowage_ready")
                     .doesNotContain("jvm_");
+            assertThat(get(server, "/metrics").headers().allValues("Vary"))
+                    .containsExactlyInAnyOrder("Accept", "Accept-Encoding");
             assertThat(get(server, "/metrics?debug=text").body()).contains("stowage_ready");
             assertThat(metrics(server))
                     .containsEntry("stowage_ready", 1.0)

@@ -253,6 +253,54 @@ class HttpsDoorTest {
     }
 
     @Test
+    void shouldAnswerHeadWithoutABodyAndRunNoCommandForIt() {
+        final RawHttps door = connect();
+
+        final Response head = door.send(head("HEAD /v1/status", operator)).read(false);
+
+        assertThat(head.status()).isEqualTo(200);
+        assertThat(Integer.parseInt(head.headers().getOrDefault("content-length", "0")))
+                .isPositive();
+        assertThat(door.send(head("HEAD /v1/removeEm?em=7", operator))
+                        .read(false)
+                        .status())
+                .isEqualTo(405);
+        assertThat(door.get("/v1/status", operator).verdict()).isEqualTo("200 OK");
+        assertThat(door.send(head("PUT /v1/status", operator)).read().headers()).containsEntry("allow", "GET, HEAD");
+    }
+
+    @Test
+    void shouldTakeAnAbsoluteTarget() {
+        assertThat(connect().get("https://localhost:1/v1/status", operator).verdict())
+                .isEqualTo("200 OK");
+    }
+
+    @Test
+    void shouldAnswerAfterAHalfCloseAndThenClose() {
+        limit(1, 1 << 20, 16, LONG, LONG);
+        final RawHttps unfinished = connect().send(head("POST /v1", operator, "Content-Length: 9") + "{");
+        assertThat(unfinished.halfClose().endsInSilence()).isTrue();
+
+        final RawHttps door =
+                connect().sendPost(STATUS.getBytes(UTF_8), manager).halfClose();
+
+        assertThat(door.read().verdict()).isEqualTo("200 OK");
+        assertThat(door.endsInSilence()).isTrue();
+        await(() -> connect().post(STATUS, operator).status() == 200);
+    }
+
+    @Test
+    void shouldDateEveryAnswerAndNegotiateNothing() {
+        assertThat(List.of("/v1/status", "/nothing"))
+                .allSatisfy(path -> assertThat(connect()
+                                .get(path, operator, "Accept-Encoding: gzip")
+                                .headers())
+                        .containsKey("date")
+                        .containsEntry("cache-control", "no-store")
+                        .doesNotContainKeys("vary", "content-encoding"));
+    }
+
+    @Test
     void shouldRefuseAStrangerAndNoteIt() {
         final Refusals refusals = server.host().context().sessions().refusals();
         final long before = refusals.secretCount();
@@ -357,6 +405,8 @@ class HttpsDoorTest {
 
         assertThat(answer.verdict()).isEqualTo("307 NOT_LEADER");
         assertThat(answer.headers()).containsEntry("location", "https://m2.example.org:5709/v1/space?chunk=1");
+        assertThat(connect().get("https://localhost/v1/status", manager).headers())
+                .containsEntry("location", "https://m2.example.org:5709/v1/status");
         assertThat(answer.json().get("leader").stringValue()).isEqualTo("m2.example.org:5709");
         assertThat(connect().get("/v1/status").status()).isEqualTo(401);
         leader.set(-1);

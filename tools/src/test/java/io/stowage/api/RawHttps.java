@@ -91,7 +91,21 @@ final class RawHttps implements AutoCloseable {
         }
     }
 
+    /** Sends close_notify and FIN, and goes on reading. */
+    RawHttps halfClose() {
+        try {
+            socket.shutdownOutput();
+            return this;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     Response read() {
+        return read(true);
+    }
+
+    Response read(final boolean hasBody) {
         try {
             final int status = Integer.parseInt(line().split(" ", -1)[1]);
             final Map<String, String> headers = new HashMap<>();
@@ -99,7 +113,7 @@ final class RawHttps implements AutoCloseable {
                 final String[] parts = line.split(": ", 2);
                 headers.put(parts[0].toLowerCase(Locale.ROOT), parts[1]);
             }
-            final byte[] body = new byte[Integer.parseInt(headers.getOrDefault("content-length", "0"))];
+            final byte[] body = new byte[hasBody ? Integer.parseInt(headers.getOrDefault("content-length", "0")) : 0];
             new DataInputStream(in).readFully(body);
             return new Response(status, headers, new String(body, StandardCharsets.UTF_8));
         } catch (final IOException e) {

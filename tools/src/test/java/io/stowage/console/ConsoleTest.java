@@ -181,7 +181,10 @@ class ConsoleTest {
                 .allSatisfy(path -> assertThat(get(path, "Host: other.example.org"))
                         .as(path)
                         .startsWith("HTTP/1.1 200"));
-        assertThat(get("/", "Host: localhost")).contains("text/plain", "/metrics\n");
+        assertThat(get("/", "Host: localhost")).contains("text/plain", "/metrics\n", "Vary: Accept\r\n");
+        assertThat(get("/", "Host: localhost", "Accept: text/html")).contains("Vary: Accept\r\n");
+        assertThat(get("http://other.example.org/console/health.json", "Host: localhost"))
+                .startsWith("HTTP/1.1 403");
     }
 
     @Test

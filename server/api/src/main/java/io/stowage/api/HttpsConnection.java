@@ -4,13 +4,14 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -19,6 +20,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.stowage.codecs.ResultCode;
 import io.stowage.server.door.Caller;
+import io.stowage.server.http.RequestDecoder;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -32,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** After the last answer, for the caller to read it and close. */
     private static final Duration LINGER = Duration.ofSeconds(2);
+
+    private static final int MAX_ADDRESS_BYTES = 2 << 10;
+    private static final int MAX_HEADER_BYTES = 8 << 10;
+
+    /** So many bodies of the greatest length are dropped; then the caller is cut off. */
+    private static final long DROPPED_BODIES = 4;
 
     private enum State {
         /** Waits for headers. */
@@ -53,7 +61,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private long declaredBytes;
     private boolean keepsAlive;
-    private boolean isHead;
+    private boolean hasInputEnded;
 
     /** Most clients read only when they have sent all of their body, however slow the link: closed before, they see no reason. */
     private boolean mayStillSend;
@@ -65,6 +73,14 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.caller = caller;
         this.decoder = decoder;
         this.limits = limits;
+    }
+
+    static RequestDecoder newDecoder(final HttpsLimits limits) {
+        return new RequestDecoder(
+                new HttpDecoderConfig()
+                        .setMaxInitialLineLength(MAX_ADDRESS_BYTES)
+                        .setMaxHeaderSize(MAX_HEADER_BYTES),
+                DROPPED_BODIES * limits.bodyBytes());
     }
 
     @Override
@@ -93,6 +109,17 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            hasInputEnded = true;
+            if (state == State.IDLE || state == State.READING) {
+                final var _ = context.close();
+            }
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
     public void channelInactive(final ChannelHandlerContext context) {
         cancelDeadline();
         // Else the answer leaves the place: work that has begun goes on, and a repeat finds its result.
@@ -103,7 +130,6 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void onHead(final ChannelHandlerContext context, final HttpRequest head) {
-        isHead = head.method().equals(HttpMethod.HEAD);
         keepsAlive = head.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(head);
         final HttpsDoor.Admitted admitted = door.admit(head, caller);
         request = admitted;
@@ -148,11 +174,9 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void send(final ChannelHandlerContext context, final Answer answer) {
-        final boolean isLast = !keepsAlive || decoder.isDropping();
+        final boolean isLast = !keepsAlive || decoder.isDropping() || hasInputEnded;
         final FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                answer.status(),
-                isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
+                HttpVersion.HTTP_1_1, answer.status(), Unpooled.wrappedBuffer(answer.body()));
         answer.headers().forEach(response.headers()::set);
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
@@ -164,7 +188,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         final var _ = context.writeAndFlush(response).addListener(written -> {
             leave();
             state = State.IDLE;
-            if (!written.isSuccess() || (!keepsAlive && !decoder.isDropping())) {
+            if (!written.isSuccess() || hasInputEnded || (!keepsAlive && !decoder.isDropping())) {
                 final var _ = context.close();
             } else {
                 closeAfter(decoder.isDropping() && !mayStillSend ? LINGER : limits.patience(), context);
@@ -213,8 +237,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (part.decoderResult().cause() instanceof TooLongFrameException) {
             throw Refused.malformed(
                     HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-                    "the address may have " + RequestDecoder.MAX_ADDRESS_BYTES + " bytes, and the headers "
-                            + RequestDecoder.MAX_HEADER_BYTES);
+                    "the address may have " + MAX_ADDRESS_BYTES + " bytes, and the headers " + MAX_HEADER_BYTES);
         }
         if (part.decoderResult().isFailure()) {
             throw Refused.malformed("this is not well-formed HTTP/1.1, whose lines end in CR LF; a client of frames"

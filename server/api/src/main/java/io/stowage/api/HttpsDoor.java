@@ -2,13 +2,14 @@ package io.stowage.api;
 
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.HttpsSide;
+import io.stowage.server.http.HttpPipeline;
+import io.stowage.server.http.RequestDecoder;
 import io.stowage.server.session.SessionContext;
 import java.util.EnumMap;
 import java.util.List;
@@ -62,9 +63,8 @@ public final class HttpsDoor implements HttpsSide {
 
     @Override
     public void accept(final Channel channel, final Caller caller) {
-        final RequestDecoder decoder = new RequestDecoder(limits);
-        channel.pipeline()
-                .addLast(decoder, new HttpResponseEncoder(), new HttpsConnection(this, caller, decoder, limits));
+        final RequestDecoder decoder = HttpsConnection.newDecoder(limits);
+        HttpPipeline.install(channel, decoder, new HttpsConnection(this, caller, decoder, limits));
     }
 
     /** Looks at the headers of a request, before any of its body is kept. On the door's thread. */

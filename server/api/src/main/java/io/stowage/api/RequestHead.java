@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,6 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 record RequestHead(String query, Map<String, List<String>> parameters, String key) {
     private static final String ROOT = "/v1";
     private static final String USAGE = "POST a line to " + ROOT + ", or GET a query, as in " + ROOT + "/status";
+    private static final List<HttpMethod> COMMAND_METHODS = List.of(HttpMethod.POST);
+    private static final List<HttpMethod> QUERY_METHODS = List.of(HttpMethod.GET, HttpMethod.HEAD);
     private static final int LONGEST_KEY = 255;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}");
 
@@ -47,9 +50,9 @@ record RequestHead(String query, Map<String, List<String>> parameters, String ke
             throw Refused.malformed(HttpResponseStatus.NOT_FOUND, "there is no such address; " + USAGE);
         }
         final String query = path.substring(ROOT.length()).replace("/", "");
-        final HttpMethod method = query.isEmpty() ? HttpMethod.POST : HttpMethod.GET;
-        if (!request.method().equals(method)) {
-            throw wrongMethod(method, USAGE);
+        final List<HttpMethod> methods = query.isEmpty() ? COMMAND_METHODS : QUERY_METHODS;
+        if (!methods.contains(request.method())) {
+            throw wrongMethod(methods, USAGE);
         }
         if (query.isEmpty() && !parameters.isEmpty()) {
             throw Refused.malformed("a POST has its fields in the body, and none in the address");
@@ -69,7 +72,7 @@ record RequestHead(String query, Map<String, List<String>> parameters, String ke
         parameters.forEach((name, values) -> put(json, name, values));
         final RequestLine line = RequestLine.of(json);
         if (!Templates.isQuery(line.templateId())) {
-            throw wrongMethod(HttpMethod.POST, "'" + query + "' changes the state; POST its line to " + ROOT);
+            throw wrongMethod(COMMAND_METHODS, "'" + query + "' changes the state; POST its line to " + ROOT);
         }
         return line;
     }
@@ -88,8 +91,9 @@ record RequestHead(String query, Map<String, List<String>> parameters, String ke
         }
     }
 
-    private static Refused wrongMethod(final HttpMethod right, final String message) {
-        return Refused.malformed(HttpResponseStatus.METHOD_NOT_ALLOWED, message).with("allow", right.name());
+    private static Refused wrongMethod(final List<HttpMethod> right, final String message) {
+        return Refused.malformed(HttpResponseStatus.METHOD_NOT_ALLOWED, message)
+                .with("allow", right.stream().map(HttpMethod::name).collect(Collectors.joining(", ")));
     }
 
     /** Any other type is read as JSON: curl calls all that it sends a form. */

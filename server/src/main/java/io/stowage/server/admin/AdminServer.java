@@ -93,7 +93,8 @@ public final class AdminServer implements AutoCloseable {
         routes.merge(
                 "/",
                 Route.quick(request -> index),
-                (page, list) -> page.unless(request -> request.header("accept").contains("text/html") ? null : index));
+                (page, list) -> page.unless(request -> request.header("accept").contains("text/html") ? null : index)
+                        .with("Vary", "Accept"));
         return routes;
     }
 
@@ -124,7 +125,7 @@ public final class AdminServer implements AutoCloseable {
     }
 
     private static Route scraped(final Supplier<PrometheusRegistry> registry) {
-        return Route.slow(new Page(registry)::answer);
+        return Route.slow(new Page(registry)::answer).with("Vary", "Accept");
     }
 
     /** Set up by its first scrape: the metrics of the virtual machine alone would take an eighth of the start. */

@@ -159,11 +159,12 @@ public final class TlsDoor implements AutoCloseable {
             refuse(channel, "no place: tls.max-connections are open, or too many have proved nothing yet");
             return;
         }
-        final SslHandler tls = new SslHandler(certificates.newEngine(), sums);
+        final HalfClose halfClose = new HalfClose(channel, sums);
+        final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
         // Strangers have their time from Connections; who reads nothing is not waited for.
         tls.setHandshakeTimeoutMillis(0);
         tls.setCloseNotifyFlushTimeoutMillis(GOODBYE_MS);
-        channel.pipeline().addLast(tls, new Greeter(caller, tls.engine()));
+        channel.pipeline().addLast(halfClose, tls, new Greeter(caller, tls.engine()));
     }
 
     private void refuse(final Channel channel, final String why) {

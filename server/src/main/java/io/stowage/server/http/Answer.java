@@ -4,14 +4,15 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.jspecify.annotations.Nullable;
 
 /** What a request is answered with. A large page is kept compressed, and unpacked piece by piece for a caller that wants it plain. */
 public final class Answer {
@@ -19,15 +20,19 @@ public final class Answer {
     private final String contentType;
     private final byte[] body;
     private final boolean isGzip;
-    private final String headers;
+    private final List<Map.Entry<String, String>> headers;
 
     /** The body is not copied. */
     public Answer(final int code, final String contentType, final byte[] body, final boolean isGzip) {
-        this(code, contentType, body, isGzip, "");
+        this(code, contentType, body, isGzip, List.of());
     }
 
     private Answer(
-            final int code, final String contentType, final byte[] body, final boolean isGzip, final String headers) {
+            final int code,
+            final String contentType,
+            final byte[] body,
+            final boolean isGzip,
+            final List<Map.Entry<String, String>> headers) {
         this.headers = headers;
         this.code = code;
         this.contentType = contentType;
@@ -53,42 +58,38 @@ public final class Answer {
 
     /** The same with a further header, whose value must not come from a caller. */
     public Answer with(final String name, final String value) {
-        return new Answer(code, contentType, body, isGzip, headers + name + ": " + value + "\r\n");
+        final List<Map.Entry<String, String>> more = new ArrayList<>(headers);
+        more.add(Map.entry(name, value));
+        return new Answer(code, contentType, body, isGzip, more);
     }
 
-    /** Head and body as they are sent; the request is null where it could not be read. */
-    InputStream open(final @Nullable Request request) throws IOException {
-        final boolean unpacks = isGzip && (request == null || !request.acceptsGzip());
-        final String head = "HTTP/1.1 " + code + ' ' + phrase() + "\r\n"
-                + "Content-Type: " + contentType + "\r\n"
-                + "Content-Length: " + (unpacks ? unpackedLength() : body.length) + "\r\n"
-                + (isGzip && !unpacks ? "Content-Encoding: gzip\r\n" : "")
-                + headers
-                + "Allow: GET, HEAD\r\n"
-                + "Connection: close\r\n\r\n";
-        final InputStream start = new ByteArrayInputStream(head.getBytes(StandardCharsets.ISO_8859_1));
-        if (request != null && request.isHead()) {
-            return start;
+    int code() {
+        return code;
+    }
+
+    /** Its headers, in the order in which they are sent. */
+    List<Map.Entry<String, String>> headers(final boolean acceptsGzip) {
+        final List<Map.Entry<String, String>> all = new ArrayList<>();
+        all.add(Map.entry("Content-Type", contentType));
+        all.add(Map.entry("Content-Length", Long.toString(isGzip && !acceptsGzip ? unpackedLength() : body.length)));
+        if (isGzip && acceptsGzip) {
+            all.add(Map.entry("Content-Encoding", "gzip"));
         }
-        final InputStream rest = new ByteArrayInputStream(body);
-        return new SequenceInputStream(start, unpacks ? new GZIPInputStream(rest) : rest);
+        if (isGzip) {
+            all.add(Map.entry("Vary", "Accept-Encoding"));
+        }
+        all.addAll(headers);
+        return all;
+    }
+
+    InputStream body(final boolean acceptsGzip) throws IOException {
+        final InputStream stored = new ByteArrayInputStream(body);
+        return isGzip && !acceptsGzip ? new GZIPInputStream(stored) : stored;
     }
 
     /** The last four bytes of gzip tell it. */
     private long unpackedLength() {
         return Integer.toUnsignedLong(
                 ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).getInt(body.length - Integer.BYTES));
-    }
-
-    private String phrase() {
-        return switch (code) {
-            case 200 -> "OK";
-            case 400 -> "Bad Request";
-            case 403 -> "Forbidden";
-            case 404 -> "Not Found";
-            case 500 -> "Internal Server Error";
-            case 503 -> "Service Unavailable";
-            default -> "";
-        };
     }
 }

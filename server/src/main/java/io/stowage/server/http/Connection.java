@@ -1,20 +1,35 @@
 package io.stowage.server.http;
 
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelProgressiveFuture;
+import io.netty.channel.ChannelProgressiveFutureListener;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** One request and its answer. Never blocks; belongs to the thread of the port. */
-final class Connection {
+final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /** For the whole request, and for each pause in taking the answer. */
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,9 +39,6 @@ final class Connection {
     static final int MAX_HEAD_BYTES = 16 << 10;
 
     private static final int PIECE_BYTES = 64 << 10;
-
-    /** The kernel would otherwise keep megabytes for a caller that does not read. */
-    private static final int SOCKET_BYTES = 128 << 10;
 
     /** In this order. */
     enum State {
@@ -41,83 +53,174 @@ final class Connection {
     }
 
     private final SocketChannel channel;
-    private final SelectionKey key;
     private final InetAddress caller;
+    private final NanoClock clock;
+    private final Consumer<Connection> onRequest;
+    private final Consumer<String> log;
+
+    /** Health checks written by hand end their lines with LF alone. That is safe where no second request is read. */
+    private final RequestDecoder decoder = new RequestDecoder(
+            new HttpDecoderConfig()
+                    .setMaxInitialLineLength(MAX_HEAD_BYTES)
+                    .setMaxHeaderSize(MAX_HEAD_BYTES)
+                    .setStrictLineParsing(false),
+            Long.MAX_VALUE);
+
     private State state = State.ASKING;
-    private ByteBuffer buffer = ByteBuffer.allocate(MAX_HEAD_BYTES);
-    private InputStream answer = InputStream.nullInputStream();
+    private InputStream body = InputStream.nullInputStream();
     private @Nullable Request request;
+    private boolean isReadyToSend;
+    private boolean isClosed;
     private long movedNs;
     private long answeredNs;
 
-    Connection(final SocketChannel channel, final Selector selector, final long nowNs) throws IOException {
+    /** Calls {@code onRequest} once the head is complete or malformed: {@link #request()} tells which. */
+    Connection(
+            final SocketChannel channel,
+            final NanoClock clock,
+            final Consumer<Connection> onRequest,
+            final Consumer<String> log) {
         this.channel = channel;
-        caller = channel.socket().getInetAddress();
-        movedNs = nowNs;
-        channel.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BYTES)
-                .setOption(StandardSocketOptions.TCP_NODELAY, true)
-                .configureBlocking(false);
-        key = channel.register(selector, SelectionKey.OP_READ, this);
+        this.clock = clock;
+        this.onRequest = onRequest;
+        this.log = log;
+        caller = channel.remoteAddress().getAddress();
+        movedNs = clock.nanoTime();
     }
 
-    /** Reads what has come. True once the head is complete, or too long: then {@link #request()} tells it. */
-    boolean readRequest() throws IOException {
-        final int from = Math.max(1, buffer.position());
-        if (channel.read(buffer) < 0) {
-            close();
-            return false;
+    void start() {
+        HttpPipeline.install(channel, decoder, this);
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
+        if (state != State.ASKING || part.decoderResult().cause() instanceof PrematureChannelClosureException) {
+            return;
         }
-        final byte[] bytes = buffer.array();
-        int end = from;
-        while (end < buffer.position() && !endsEmptyLine(bytes, end)) {
-            end++;
-        }
-        if (end < buffer.position()) {
-            request = Request.parse(new String(bytes, 0, end, StandardCharsets.ISO_8859_1));
-        } else if (buffer.hasRemaining()) {
-            return false;
+        if (part instanceof HttpRequest head && isWellFormed(head)) {
+            request = Request.of(head.method().name(), head.uri(), head.headers());
         }
         state = State.WAITING;
-        key.interestOps(0);
-        return true;
+        decoder.dropTheRest();
+        channel.config().setAutoRead(false);
+        onRequest.accept(this);
     }
 
-    private static boolean endsEmptyLine(final byte[] bytes, final int index) {
-        return bytes[index] == '\n'
-                && (bytes[index - 1] == '\n' || (index > 1 && bytes[index - 1] == '\r' && bytes[index - 2] == '\n'));
-    }
-
-    void begin(final Answer value, final long nowNs) throws IOException {
-        answer = value.open(request);
-        state = State.SENDING;
-        movedNs = nowNs;
-        answeredNs = nowNs;
-        key.interestOps(SelectionKey.OP_WRITE);
-        buffer.limit(0);
-        send(nowNs);
-    }
-
-    /** One piece at most, so that a fast reader of a large page keeps nobody waiting. */
-    void send(final long nowNs) throws IOException {
-        if (!buffer.hasRemaining()) {
-            buffer = ByteBuffer.wrap(answer.readNBytes(PIECE_BYTES));
+    /** The decoder limits the request line and the headers separately. */
+    private static boolean isWellFormed(final HttpRequest head) {
+        int bytes = head.method().name().length() + head.uri().length();
+        for (final Map.Entry<String, String> field : head.headers()) {
+            bytes += field.getKey().length() + field.getValue().length();
         }
-        if (channel.write(buffer) > 0) {
-            movedNs = nowNs;
-        }
-        if (!buffer.hasRemaining() && buffer.limit() < PIECE_BYTES) {
-            answer = InputStream.nullInputStream();
-            buffer = ByteBuffer.allocate(MAX_HEAD_BYTES);
-            state = State.ENDING;
-            channel.shutdownOutput();
-            key.interestOps(SelectionKey.OP_READ);
-        }
+        return head.decoderResult().isSuccess()
+                && head.protocolVersion().text().startsWith("HTTP/1.")
+                && bytes <= MAX_HEAD_BYTES;
     }
 
-    void awaitEnd() throws IOException {
-        if (channel.read(buffer.clear()) < 0) {
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event instanceof ChannelInputShutdownEvent && isQuiet()) {
             close();
         }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
+        fail(error);
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        CloseHelper.quietClose(body);
+    }
+
+    void begin(final Answer answer) {
+        state = State.SENDING;
+        movedNs = clock.nanoTime();
+        answeredNs = movedNs;
+        try {
+            final boolean acceptsGzip = request != null && request.acceptsGzip();
+            final HttpResponse head =
+                    new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.code()));
+            answer.headers(acceptsGzip).forEach(field -> head.headers().add(field.getKey(), field.getValue()));
+            head.headers().add("Allow", "GET, HEAD").add("Connection", "close");
+            if (request == null || !request.isHead()) {
+                body = answer.body(acceptsGzip);
+            }
+            final var _ = channel.write(head);
+            send();
+        } catch (final IOException | RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    /** Whether the socket has taken the last piece, and there is another. */
+    boolean isReadyToSend() {
+        return isReadyToSend && isOpen();
+    }
+
+    /** One piece, so that a fast reader of a large page keeps nobody waiting. */
+    void send() {
+        isReadyToSend = false;
+        try {
+            final byte[] piece = body.readNBytes(PIECE_BYTES);
+            final boolean isLast = piece.length < PIECE_BYTES;
+            final var _ = channel.writeAndFlush(
+                    isLast
+                            ? new DefaultLastHttpContent(Unpooled.wrappedBuffer(piece))
+                            : new DefaultHttpContent(Unpooled.wrappedBuffer(piece)),
+                    channel.newProgressivePromise().addListener(new Progress(isLast)));
+        } catch (final IOException e) {
+            fail(e);
+        }
+    }
+
+    private final class Progress implements ChannelProgressiveFutureListener {
+        private final boolean isLast;
+
+        Progress(final boolean isLast) {
+            this.isLast = isLast;
+        }
+
+        @Override
+        public void operationProgressed(final ChannelProgressiveFuture write, final long bytes, final long total) {
+            movedNs = clock.nanoTime();
+        }
+
+        @Override
+        public void operationComplete(final ChannelProgressiveFuture write) {
+            if (!write.isSuccess()) {
+                fail(write.cause());
+            } else if (isLast) {
+                end();
+            } else {
+                isReadyToSend = true;
+            }
+        }
+    }
+
+    private void end() {
+        CloseHelper.quietClose(body);
+        body = InputStream.nullInputStream();
+        state = State.ENDING;
+        if (channel.isInputShutdown()) {
+            close();
+        } else {
+            final var _ = channel.shutdownOutput();
+            channel.config().setAutoRead(true);
+        }
+    }
+
+    private void fail(final Throwable error) {
+        if (isClosed) {
+            return;
+        }
+        if (!(error instanceof IOException)) {
+            log.accept(caller.getHostAddress() + " could not be answered: " + error);
+        } else if (state == State.SENDING) {
+            log.accept(caller.getHostAddress() + " broke off while it was answered: " + error.getMessage());
+        }
+        close();
     }
 
     boolean isOverdue(final long nowNs) {
@@ -158,10 +261,12 @@ final class Connection {
     }
 
     void close() {
-        CloseHelper.quietCloseAll(state == State.SENDING ? this::discardUnsent : null, answer, channel);
+        isClosed = true;
+        CloseHelper.quietClose(state == State.SENDING ? this::discardUnsent : null);
+        final var _ = channel.close();
     }
 
-    private void discardUnsent() throws IOException {
-        channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+    private void discardUnsent() {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
     }
 }

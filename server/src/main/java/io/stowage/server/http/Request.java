@@ -5,7 +5,6 @@ import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -20,30 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param headers by their names in lower case; the values of a repeated one are joined by commas.
  */
 public record Request(String method, String path, String query, Map<String, String> headers) {
-    /** Null where it is no request of HTTP/1. */
-    static @Nullable Request parse(final String head) {
-        final List<String> lines = head.strip().lines().toList();
-        final String[] words =
-                lines.isEmpty() ? new String[0] : lines.getFirst().split(" ", -1);
-        if (words.length != 3 || !words[2].startsWith("HTTP/1.")) {
-            return null;
-        }
+    /** Null where the target is no URI. */
+    static @Nullable Request of(
+            final String method, final String uri, final Iterable<Map.Entry<String, String>> fields) {
         final Map<String, String> headers = new HashMap<>();
-        for (final String line : lines.subList(1, lines.size())) {
-            final int colon = line.indexOf(':');
-            if (colon <= 0) {
-                return null;
-            }
+        for (final Map.Entry<String, String> field : fields) {
             headers.merge(
-                    line.substring(0, colon).toLowerCase(Locale.ROOT),
-                    line.substring(colon + 1).strip(),
-                    (first, second) -> first + ',' + second);
+                    field.getKey().toLowerCase(Locale.ROOT), field.getValue(), (first, second) -> first + ',' + second);
         }
         try {
-            final URI target = new URI(words[1]);
+            final URI target = new URI(uri);
             final String path = Objects.toString(target.getPath(), "");
             return new Request(
-                    words[0],
+                    method,
                     path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
                     Objects.toString(target.getRawQuery(), ""),
                     headers);

@@ -37,4 +37,15 @@ public record Route(
                 page,
                 maxWaiting);
     }
+
+    /** The same with a further header on all its answers. */
+    public Route with(final String name, final String value) {
+        return new Route(
+                request -> {
+                    final Answer answer = atOnce.apply(request);
+                    return answer == null ? null : answer.with(name, value);
+                },
+                request -> page.apply(request).with(name, value),
+                maxWaiting);
+    }
 }

@@ -1,4 +1,7 @@
-/** A small HTTP server that only reads, and that no caller can hold shut. Begin with {@link io.stowage.server.http.HttpPort}. */
+/**
+ * HTTP on Netty: the pipeline of both listeners ({@link io.stowage.server.http.HttpPipeline}), and the read-only server of the admin port,
+ * which no client can block ({@link io.stowage.server.http.HttpPort}).
+ */
 @NullMarked
 package io.stowage.server.http;
 

@@ -50,6 +50,7 @@ class HttpPortTest {
                 "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
                 "/slow", Route.slow(request -> slowPage.join()),
                 "/costly", Route.costly(request -> slowPage.join()),
+                "/host", Route.quick(request -> Answer.text(200, request.header("host") + ' ' + request.query())),
                 "/other", Route.slow(request -> Answer.text(200, request.query())));
         port = new HttpPort(
                 "port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
@@ -173,7 +174,10 @@ class HttpPortTest {
     @Test
     void shouldRefuseWhatIsNoRequestForAPage() throws IOException {
         for (final String nonsense : List.of(
-                "\n\n",
+                "\n\nnonsense\n\n",
+                "GET /livez HTTP/2.0\r\n\r\n",
+                "GET http://local\0host/livez HTTP/1.1\r\n\r\n",
+                "GET /livez?" + "a".repeat(9_000) + " HTTP/1.1\r\nA: " + "a".repeat(9_000) + "\r\n\r\n",
                 "GET /livez\r\n\r\n",
                 "GET /%zz HTTP/1.1\r\n\r\n",
                 "GET /livez HTTP/1.1\r\nno colon\r\n\r\n",
@@ -186,6 +190,67 @@ class HttpPortTest {
         assertThat(rest(send(HERE, "HEAD /livez HTTP/1.0\n\n")))
                 .contains("Content-Length: 5")
                 .endsWith("\r\n\r\n");
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void shouldAnswerHeadWithTheHeadersOfGet() throws IOException {
+        for (final String path : List.of("/livez", "/large", "/other?made", "/nothing")) {
+            final String whole = get(path);
+            final String head = rest(send(HERE, "HEAD " + path + " HTTP/1.1\r\n\r\n"));
+
+            assertThat(head.replaceFirst("Date: .*", ""))
+                    .isEqualTo(whole.substring(0, whole.indexOf("\r\n\r\n") + 4).replaceFirst("Date: .*", ""));
+        }
+    }
+
+    @Test
+    void shouldTakeTheHostOfAnAbsoluteTarget() throws IOException {
+        assertThat(rest(send(HERE, "GET HTTP://named:1/host?a=b HTTP/1.1\r\nHost: other\r\n\r\n")))
+                .endsWith("\r\nnamed:1 a=b");
+        assertThat(rest(send(HERE, "GET /host?http://named/ HTTP/1.1\r\nHost: other\r\n\r\n")))
+                .endsWith("\r\nother http://named/");
+    }
+
+    @Test
+    void shouldAnswerAfterAHalfClose() throws IOException {
+        final Socket slow = send(HERE, "GET /slow HTTP/1.1\r\n\r\n");
+        final Socket large = send(HERE, "GET /large HTTP/1.1\r\n\r\n");
+        final Socket unfinished = send(HERE, "GET /livez HTTP/1.1\r\nHost: local");
+        for (final Socket socket : List.of(slow, large, unfinished)) {
+            socket.shutdownOutput();
+        }
+
+        assertThat(rest(unfinished)).isEmpty();
+        assertThat(body(rest(large)).length).isEqualTo(LARGE_BYTES);
+        slowPage.complete(Answer.text(200, "made"));
+        assertThat(rest(slow)).endsWith("made");
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void shouldDateEveryAnswerAndSayWhichVaryByEncoding() throws IOException {
+        assertThat(List.of("/livez", "/nothing", "/%zz"))
+                .allSatisfy(path -> assertThat(get(path))
+                        .containsPattern("\r\nDate: \\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n")
+                        .doesNotContain("Vary"));
+        assertThat(List.of("gzip", "identity"))
+                .allSatisfy(encoding -> assertThat(
+                                rest(send(HERE, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
+                        .contains("\r\nVary: Accept-Encoding\r\n"));
+    }
+
+    @Test
+    void shouldFreeItsPortWhetherOrNotItHasServed() throws IOException {
+        final InetSocketAddress address = port.address();
+        assertThat(get("/livez")).endsWith("alive");
+
+        for (int i = 0; i < 3; i++) {
+            port.close();
+            port = new HttpPort("port", address, Map.of(), nowNs::get, log::add);
+        }
+
+        assertThat(get("/livez")).startsWith("HTTP/1.1 404");
         assertThat(log).isEmpty();
     }
 

@@ -1,4 +1,4 @@
-package io.stowage.api;
+package io.stowage.server.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,28 +8,24 @@ import java.util.List;
 
 /**
  * Netty's decoder, which can be told that no more requests are taken. What still comes is read and dropped: a socket that is closed with unread
- * bytes is reset, and a caller that is still sending would never see its answer.
+ * bytes is reset, and a client that is still sending would never see its response.
  */
-final class RequestDecoder extends HttpRequestDecoder {
-    static final int MAX_ADDRESS_BYTES = 2 << 10;
-    static final int MAX_HEADER_BYTES = 8 << 10;
-
-    /** So many bodies of the greatest length are dropped; then the caller is cut off. */
-    private static final long DROPPED_BODIES = 4;
-
+public final class RequestDecoder extends HttpRequestDecoder {
     private long droppableBytes;
     private boolean isDropping;
 
-    RequestDecoder(final HttpsLimits limits) {
-        super(new HttpDecoderConfig().setMaxInitialLineLength(MAX_ADDRESS_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES));
-        droppableBytes = DROPPED_BODIES * limits.bodyBytes();
+    /** The connection is closed once more than {@code droppableBytes} have been dropped. */
+    public RequestDecoder(final HttpDecoderConfig limits, final long droppableBytes) {
+        super(limits);
+        this.droppableBytes = droppableBytes;
     }
 
-    void dropTheRest() {
+    /** Decodes nothing from now on. */
+    public void dropTheRest() {
         isDropping = true;
     }
 
-    boolean isDropping() {
+    public boolean isDropping() {
         return isDropping;
     }
 

@@ -1,0 +1,265 @@
+package io.stowage.server.http;
+
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.stowage.server.http.Connection.State;
+import java.net.InetAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/** The event loop of an {@link HttpPort}: routes its requests, and enforces its limits after each turn. */
+final class PortLoop {
+    /** Far fewer than there are places: a request that has come is read before its connection is the oldest. */
+    private static final int ACCEPTS_PER_TURN = 16;
+
+    /** The kernel would otherwise keep megabytes for a caller that does not read. */
+    private static final int SOCKET_BYTES = 128 << 10;
+
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long UNTIL_WOKEN = 0;
+    private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Map<String, Route> routes;
+    private final NanoClock clock;
+    private final Consumer<String> log;
+    private final Thread thread = Thread.currentThread();
+    private final ManualIoEventLoop loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
+    private final List<Connection> connections = new ArrayList<>();
+    private final Map<String, ExecutorService> makers = new HashMap<>();
+    private final Queue<Runnable> made = new ConcurrentLinkedQueue<>();
+    private long nextComplaintNs;
+    private long untoldCount;
+
+    /** On the thread that will serve. */
+    PortLoop(final Map<String, Route> routes, final NanoClock clock, final Consumer<String> log) {
+        this.routes = routes;
+        this.clock = clock;
+        this.log = log;
+        nextComplaintNs = clock.nanoTime();
+    }
+
+    /** Serves a socket that is bound already, until it is told to stop and woken. */
+    void serve(final ServerSocketChannel socket, final BooleanSupplier isStopped) {
+        try {
+            register(socket);
+            while (!isStopped.getAsBoolean()) {
+                try {
+                    turn();
+                } catch (final RuntimeException | OutOfMemoryError e) {
+                    // That may pass, and must not make this thread spin.
+                    complain("cannot take callers: " + e);
+                    LockSupport.parkNanos(TICK_NS);
+                }
+            }
+        } finally {
+            makers.values().forEach(ExecutorService::shutdownNow);
+            connections.forEach(Connection::close);
+            final var _ = loop.shutdownGracefully(0, 0, TimeUnit.NANOSECONDS);
+            while (!loop.isTerminated()) {
+                loop.runNow();
+            }
+        }
+    }
+
+    /** From any thread. */
+    void wakeUp() {
+        loop.wakeup();
+    }
+
+    private void register(final ServerSocketChannel socket) {
+        final ChannelFactory<ServerChannel> listener = () -> new NioServerSocketChannel(socket);
+        final ChannelFuture registered = new ServerBootstrap()
+                .group(loop)
+                .channelFactory(listener)
+                .option(ChannelOption.AUTO_READ, false)
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_PER_TURN))
+                .handler(new ChannelInboundHandlerAdapter() {
+                    // As when the process has no file descriptor left. Netty then pauses accepting.
+                    @Override
+                    public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
+                        complain("cannot take callers: " + error);
+                        context.fireExceptionCaught(error);
+                    }
+                })
+                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(final SocketChannel channel) {
+                        accept(channel);
+                    }
+                })
+                .register();
+        if (registered.cause() != null) {
+            throw new IllegalStateException("cannot register the socket: " + registered.cause(), registered.cause());
+        }
+        // Netty adds its acceptor in a task. A connection from the backlog that was accepted before that would be lost.
+        loop.execute(() -> registered.channel().config().setAutoRead(true));
+    }
+
+    private void turn() {
+        if (connections.stream().anyMatch(Connection::isReadyToSend)) {
+            loop.runNow();
+        } else {
+            loop.run(connections.isEmpty() ? UNTIL_WOKEN : TICK_NS);
+        }
+        for (Runnable next = made.poll(); next != null; next = made.poll()) {
+            next.run();
+        }
+        final long nowNs = clock.nanoTime();
+        for (final Connection connection : connections) {
+            if (connection.isReadyToSend()) {
+                connection.send();
+            }
+            if (connection.isOpen() && connection.isOverdue(nowNs)) {
+                cutOff(connection, "too slow");
+            }
+        }
+        connections.removeIf(connection -> !connection.isOpen());
+        trim(Connection::isQuiet, HttpPort.MAX_QUIET);
+        trim(connection -> connection.state() == State.SENDING, HttpPort.MAX_SENDING);
+    }
+
+    private void accept(final SocketChannel channel) {
+        final Connection connection = new Connection(channel, clock, this::onRequest, this::complain);
+        connections.add(connection);
+        connection.start();
+    }
+
+    private void onRequest(final Connection connection) {
+        final Answer answer = route(connection);
+        if (answer != null) {
+            connection.begin(answer);
+        }
+    }
+
+    /** Null: the answer comes later. */
+    private @Nullable Answer route(final Connection connection) {
+        final Request request = connection.request();
+        if (request == null) {
+            return Answer.text(
+                    HTTP_BAD_REQUEST, "no HTTP/1 request of at most " + Connection.MAX_HEAD_BYTES + " bytes\n");
+        }
+        final Route route = routes.get(request.path());
+        if (route == null) {
+            return Answer.text(HTTP_NOT_FOUND, "nothing here; / lists what there is\n");
+        }
+        final Answer atOnce = make(route.atOnce(), request);
+        if (atOnce != null) {
+            return atOnce;
+        }
+        if (isBeyondShare(connection, route.maxWaiting())) {
+            return Answer.text(HTTP_UNAVAILABLE, "too many requests wait for this page; try again\n");
+        }
+        makers.computeIfAbsent(request.path(), this::newMaker).execute(() -> {
+            final Answer page = Objects.requireNonNull(make(route.page(), request));
+            later(() -> connection.begin(page));
+        });
+        return null;
+    }
+
+    private ExecutorService newMaker(final String path) {
+        return Executors.newSingleThreadExecutor(Thread.ofPlatform()
+                .name(thread.getName() + path.replace('/', '-'))
+                .daemon()
+                .factory());
+    }
+
+    private boolean isBeyondShare(final Connection asking, final int maxWaiting) {
+        final List<Connection> waiting = connections.stream()
+                .filter(each -> each.state() == State.WAITING && each.path().equals(asking.path()))
+                .toList();
+        final long ofCaller = waiting.stream()
+                .filter(each -> each.caller().equals(asking.caller()))
+                .count();
+        return waiting.size() > maxWaiting || ofCaller > HttpPort.MAX_WAITING_OF_CALLER;
+    }
+
+    private @Nullable Answer make(final Function<Request, ? extends @Nullable Answer> page, final Request request) {
+        try {
+            return page.apply(request);
+        } catch (final RuntimeException | Error e) {
+            later(() -> complain(request.path() + " could not be made: " + e));
+            return Answer.text(HTTP_INTERNAL_ERROR, "the page could not be made; the server's log says why\n");
+        }
+    }
+
+    /** Hands a step to the thread of the port. */
+    private void later(final Runnable step) {
+        made.add(step);
+        wakeUp();
+    }
+
+    private void trim(final Predicate<Connection> kind, final int limit) {
+        final List<Connection> held = new ArrayList<>(connections);
+        held.removeIf(each -> !each.isOpen() || !kind.test(each));
+        if (held.size() <= limit) {
+            return;
+        }
+        final Map<InetAddress, Integer> counts = new HashMap<>();
+        held.forEach(each -> counts.merge(each.caller(), 1, Integer::sum));
+        while (held.size() > limit) {
+            Connection worst = held.getFirst();
+            for (final Connection each : held) {
+                final int more = counts.getOrDefault(each.caller(), 0) - counts.getOrDefault(worst.caller(), 0);
+                if (more > 0 || (more == 0 && each.movedNs() - worst.movedNs() < 0)) {
+                    worst = each;
+                }
+            }
+            held.remove(worst);
+            counts.merge(worst.caller(), -1, Integer::sum);
+            cutOff(worst, "too many connections");
+        }
+    }
+
+    private void cutOff(final Connection connection, final String why) {
+        if (connection.state() != State.ENDING) {
+            complain(connection.caller().getHostAddress() + " was cut off: " + why);
+        }
+        connection.close();
+    }
+
+    private void complain(final String what) {
+        final long nowNs = clock.nanoTime();
+        if (nowNs - nextComplaintNs < 0) {
+            untoldCount++;
+            return;
+        }
+        log.accept(untoldCount == 0 ? what : what + " (and " + untoldCount + " more since the last such line)");
+        nextComplaintNs = nowNs + COMPLAINT_INTERVAL_NS;
+        untoldCount = 0;
+    }
+}
