@@ -1,5 +1,6 @@
 package io.stowage.client;
 
+import io.stowage.codecs.wire.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,8 +17,6 @@ record ClusterMembers(List<Member> members) {
 
     /** How a connection string looks, for messages. */
     static final String EXAMPLE = "cluster:0=host0:5710,1=host1:5710,2=host2:5710";
-
-    private static final int PORT_MAX = 65_535;
 
     /**
      * Where a member takes commands.
@@ -77,38 +76,22 @@ record ClusterMembers(List<Member> members) {
         if (equals < 0) {
             throw malformed(channel, text.isEmpty() ? "a member is missing" : "'" + text + "' has no id");
         }
-        final int id = number(text.substring(0, equals), 0, Integer.MAX_VALUE);
+        final int id = id(text.substring(0, equals));
         if (id < 0) {
             throw malformed(channel, "'" + text + "' has an id that is no number from 0 on");
         }
-        final int colon = text.lastIndexOf(':');
-        if (colon < equals || text.indexOf(']') > colon) {
-            throw malformed(channel, "'" + text + "' has no port");
-        }
-        final int port = number(text.substring(colon + 1), 1, PORT_MAX);
-        if (port < 0) {
-            throw malformed(channel, "'" + text + "' has a port that is no number from 1 to " + PORT_MAX);
-        }
-        final String host = text.substring(equals + 1, colon);
-        if (host.isEmpty()) {
-            throw malformed(channel, "'" + text + "' has no host");
-        }
-        final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
-        if (!isBracketed && !host.chars().allMatch(ClusterMembers::isOfAName)) {
-            throw malformed(channel, "'" + host + "' is neither a host name nor an address (IPv6 stands in brackets)");
-        }
-        return new Member(id, host, port);
-    }
-
-    private static boolean isOfAName(final int character) {
-        return Character.isLetterOrDigit(character) || character == '.' || character == '-' || character == '_';
-    }
-
-    /** The number, or -1 if it is none between the bounds. */
-    private static int number(final String text, final int lowest, final int highest) {
         try {
-            final int value = Integer.parseInt(text);
-            return value >= lowest && value <= highest ? value : -1;
+            final HostPort endpoint = HostPort.parse(text.substring(equals + 1));
+            return new Member(id, HostPort.bracketed(endpoint.host()), endpoint.port());
+        } catch (final IllegalArgumentException e) {
+            throw malformed(channel, "'" + text + "' " + e.getMessage());
+        }
+    }
+
+    /** Negative if it is none. */
+    private static int id(final String text) {
+        try {
+            return Integer.parseInt(text);
         } catch (final NumberFormatException notANumber) {
             return -1;
         }

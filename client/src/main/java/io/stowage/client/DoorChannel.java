@@ -1,5 +1,6 @@
 package io.stowage.client;
 
+import io.stowage.codecs.wire.HostPort;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -8,8 +9,6 @@ import java.util.List;
 enum DoorChannel {
     DATAGRAM("datagram:", "host:5708", "datagrams"),
     TLS("tls:", "host:5709", "TLS");
-
-    private static final int MAX_PORT = 65_535;
 
     private final String prefix;
     private final String example;
@@ -38,23 +37,13 @@ enum DoorChannel {
     }
 
     private InetSocketAddress address(final String channel, final String endpoint) {
-        final int colon = endpoint.lastIndexOf(':');
-        final String host = endpoint.substring(0, Math.max(0, colon));
-        final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
         try {
-            final int port = Integer.parseInt(endpoint.substring(colon + 1));
-            if (!host.isEmpty() && (isBracketed || host.indexOf(':') < 0) && port > 0 && port <= MAX_PORT) {
-                return InetSocketAddress.createUnresolved(
-                        isBracketed ? host.substring(1, host.length() - 1) : host, port);
-            }
-        } catch (final NumberFormatException notANumber) {
-            throw malformed(channel);
+            final HostPort parsed = HostPort.parse(endpoint);
+            return InetSocketAddress.createUnresolved(parsed.host(), parsed.port());
+        } catch (final IllegalArgumentException e) {
+            throw new StowageException("'" + channel + "' does not say where the server takes " + what + ": '"
+                    + endpoint + "' " + e.getMessage() + "; write " + prefix + example
+                    + ", or all members of a cluster with commas between them");
         }
-        throw malformed(channel);
-    }
-
-    private StowageException malformed(final String channel) {
-        return new StowageException("'" + channel + "' does not say where the server takes " + what + "; write "
-                + prefix + example + ", or all members of a cluster with commas between them");
     }
 }

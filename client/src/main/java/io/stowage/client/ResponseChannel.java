@@ -2,6 +2,7 @@ package io.stowage.client;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.stowage.codecs.wire.HostPort;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -20,46 +21,43 @@ final class ResponseChannel {
             return CommonContext.IPC_CHANNEL;
         }
         final String endpoint = uri.get(CommonContext.ENDPOINT_PARAM_NAME);
-        if (endpoint == null || endpoint.lastIndexOf(':') < 0) {
+        if (endpoint == null) {
             throw new StowageException("the channel '" + ingressChannel
                     + "' names no endpoint; write it like aeron:udp?endpoint=10.0.0.1:5707");
         }
-        final int colon = endpoint.lastIndexOf(':');
-        final String host = unbracketed(endpoint.substring(0, colon));
-        final int port;
+        final HostPort server;
         try {
-            port = Integer.parseInt(endpoint.substring(colon + 1));
-        } catch (final NumberFormatException notANumber) {
-            throw new StowageException("the channel '" + ingressChannel + "' names no port; write it like "
-                    + "aeron:udp?endpoint=10.0.0.1:5707");
+            server = HostPort.parseLenient(endpoint);
+        } catch (final IllegalArgumentException e) {
+            throw new StowageException("the channel '" + ingressChannel + "' " + e.getMessage()
+                    + "; write it like aeron:udp?endpoint=10.0.0.1:5707");
         }
-        return facing(serverAddress(host, port));
+        return facing(serverAddress(server.host(), server.port()));
     }
 
     /** Whether {@link #forIngress} may have to wait for a name server. */
     static boolean needsNameService(final String ingressChannel) {
         if (ClusterMembers.isMeantBy(ingressChannel)) {
             return ClusterMembers.parse(ingressChannel).members().stream()
-                    .anyMatch(member -> Lookup.needsNameService(unbracketed(member.host())));
+                    .anyMatch(member -> Lookup.needsNameService(HostPort.unbracketed(member.host())));
         }
         final String endpoint = ChannelUri.parse(ingressChannel).get(CommonContext.ENDPOINT_PARAM_NAME, "");
-        final int colon = endpoint.lastIndexOf(':');
-        return colon > 0 && Lookup.needsNameService(unbracketed(endpoint.substring(0, colon)));
+        try {
+            return Lookup.needsNameService(HostPort.parseLenient(endpoint).host());
+        } catch (final IllegalArgumentException noEndpoint) {
+            return false;
+        }
     }
 
     /** All members answer on one channel; it faces the first whose name is known, as any may be away. */
     private static String forCluster(final String channel) {
         for (final ClusterMembers.Member member : ClusterMembers.parse(channel).members()) {
-            final InetSocketAddress address = new InetSocketAddress(unbracketed(member.host()), member.port());
+            final InetSocketAddress address = new InetSocketAddress(HostPort.unbracketed(member.host()), member.port());
             if (!address.isUnresolved()) {
                 return facing(address);
             }
         }
         throw new StowageException("no host name of '" + channel + "' can be resolved; check them, or use addresses");
-    }
-
-    private static String unbracketed(final String host) {
-        return host.replace("[", "").replace("]", "");
     }
 
     private static InetSocketAddress serverAddress(final String host, final int port) {
@@ -75,8 +73,7 @@ final class ResponseChannel {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(server);
             final String address = socket.getLocalAddress().getHostAddress();
-            return CommonContext.UDP_CHANNEL + "?endpoint=" + (address.indexOf(':') < 0 ? address : "[" + address + "]")
-                    + ":0";
+            return CommonContext.UDP_CHANNEL + "?endpoint=" + new HostPort(address, 0);
         } catch (final SocketException noRoute) {
             throw new StowageException("no route to " + server.getHostString() + ":" + server.getPort() + " ("
                     + noRoute.getMessage() + "); check the address, or tell a responseChannel");

@@ -8,6 +8,7 @@ import io.aeron.cluster.client.EgressPoller;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.exceptions.AeronException;
+import io.stowage.codecs.wire.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,7 @@ public final class RollCall {
         try (Subscription answers = aeron.addSubscription(context.responseChannel(), streamId)) {
             for (final ClusterMembers.Member member : members) {
                 final String host = hosts.getOrDefault(member.id(), "");
-                questions.add(new Question(member, host.isEmpty() ? member.host() : bracketed(host)));
+                questions.add(new Question(member, host.isEmpty() ? member.host() : HostPort.bracketed(host)));
             }
             await(questions, answers, deadline);
             return questions.stream().map(Question::answer).toList();
@@ -154,9 +155,5 @@ public final class RollCall {
             }
             context.idleStrategy().idle(work + context.pollAeron());
         }
-    }
-
-    private static String bracketed(final String host) {
-        return host.indexOf(':') < 0 || host.startsWith("[") ? host : '[' + host + ']';
     }
 }

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -52,9 +53,8 @@ final class TlsTransportConnect implements TransportConnect {
         private @Nullable String failure;
 
         Attempt(final InetSocketAddress name) {
-            final String host = name.getHostString();
             this.name = name;
-            this.text = (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + name.getPort();
+            this.text = new HostPort(name.getHostString(), name.getPort()).toString();
         }
 
         /** Whether its session is open. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.clustered.TestCluster;
 import io.stowage.client.scripted.TestDriver;
 import io.stowage.client.scripted.Waiting;
+import io.stowage.codecs.wire.HostPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,8 @@ class RollCallTest {
                 TestCluster cluster = new TestCluster(directory, 1).start()) {
             // given a name that leads nowhere
             final String endpoint = cluster.ingressEndpoint(0);
-            final String channel = "cluster:0=moved.invalid" + endpoint.substring(endpoint.lastIndexOf(':'));
+            final String channel =
+                    "cluster:0=moved.invalid:" + HostPort.parse(endpoint).port();
             new Waiting(() -> {}).until("it leads", () -> cluster.leader() >= 0);
 
             // when

@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -18,21 +19,14 @@ public record UdpEndpoint(String host, int port) {
             "clients on other machines prove who they are, but nothing is encrypted or sealed on Aeron's way: see docs/operating/security.md for"
                     + " TLS and WireGuard";
 
-    private static final int MAX_PORT = 65_535;
-
     public static UdpEndpoint parse(final String text) {
-        final int colon = text.lastIndexOf(':');
-        if (colon > 0) {
-            try {
-                final int port = Integer.parseInt(text.substring(colon + 1));
-                if (port >= 0 && port <= MAX_PORT) {
-                    return new UdpEndpoint(text.substring(0, colon), port);
-                }
-            } catch (final NumberFormatException notANumber) {
-                throw notAnEndpoint(text);
-            }
+        try {
+            final HostPort endpoint = HostPort.parseLenient(text);
+            return new UdpEndpoint(HostPort.bracketed(endpoint.host()), endpoint.port());
+        } catch (final IllegalArgumentException e) {
+            throw new ServerException("'" + text + "' is not an endpoint: it " + e.getMessage()
+                    + "; write it like localhost:5707 or [::1]:5707");
         }
-        throw notAnEndpoint(text);
     }
 
     /** Without secrets nobody else is accepted: then nothing listens for others either, whatever is configured. */
@@ -81,11 +75,6 @@ public record UdpEndpoint(String host, int port) {
     }
 
     InetSocketAddress address() {
-        final boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        return new InetSocketAddress(bracketed ? host.substring(1, host.length() - 1) : host, port);
-    }
-
-    private static ServerException notAnEndpoint(final String text) {
-        return new ServerException("'" + text + "' is not an endpoint; write it like localhost:5707 or [::1]:5707");
+        return new InetSocketAddress(HostPort.unbracketed(host), port);
     }
 }

@@ -10,6 +10,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.stowage.codecs.wire.HostPort;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -43,7 +44,7 @@ class CrowdedDriverTest {
             }
 
             // given: a heartbeat of an unknown stream, and behind it what is counted as no frame at all
-            final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
+            final int port = HostPort.parse(endpoint).port();
             try (DatagramSocket socket = new DatagramSocket()) {
                 send(socket, heartbeat(), port);
                 final byte[] garbage = new byte[64];

@@ -7,6 +7,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StateHashReplyDecoder;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.journal.JournalException;
@@ -130,7 +131,7 @@ class RestartTest {
     void shouldRefuseAPortInUse(@TempDir final Path second) {
         try (StandaloneServer server = TestServers.launch(directory)) {
             final String endpoint = Objects.requireNonNull(server.endpoint());
-            final String port = endpoint.substring(endpoint.lastIndexOf(':') + 1);
+            final String port = Integer.toString(HostPort.parse(endpoint).port());
             assertThatThrownBy(() ->
                             StandaloneServer.launch(TestServers.context(second).endpoint("127.0.0.1:" + port)))
                     .isInstanceOf(ServerException.class)

@@ -63,10 +63,11 @@ class ServerSettingsTest {
                 context().maxCommandBytes(2 << 20),
                 "maxCommandBytes must be between 4096 and 1048520, which fits into a batch of the journal: 2097152");
         assertRefused(
-                context().endpoint("5707"), "'5707' is not an endpoint; write it like localhost:5707 or [::1]:5707");
+                context().endpoint("5707"),
+                "'5707' is not an endpoint: it has no port; write it like localhost:5707 or [::1]:5707");
         assertRefused(
                 context().endpoint("localhost:70000"),
-                "'localhost:70000' is not an endpoint; write it like localhost:5707 or [::1]:5707");
+                "'localhost:70000' is not an endpoint: it has a port that is no number from 0 to 65535; write it like localhost:5707 or [::1]:5707");
         final StandaloneServer.Context queue = context();
         queue.sessions().replyQueueBytes(1_001);
         assertRefused(queue, "replyQueueBytes must be a positive multiple of 8: 1001");

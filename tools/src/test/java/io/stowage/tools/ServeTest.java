@@ -3,6 +3,7 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.faults.SmallDisk;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
@@ -124,7 +125,8 @@ class ServeTest {
     @Test
     void shouldRefuseAPortInUse() {
         try (TestServer first = TestServer.launch(scratch.resolve("first"))) {
-            final String port = first.endpoint().substring(first.endpoint().lastIndexOf(':') + 1);
+            final String port =
+                    Integer.toString(HostPort.parse(first.endpoint()).port());
             final String second = scratch.resolve("second").toString();
 
             assertThat(Cli.run("serve", "--dir", second, "--port", port, "--seconds", "1")

@@ -63,7 +63,7 @@ class UsageTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    localhost:x           | stowage: 'localhost:x' is not a server; write ipc, HOST:PORT as in localhost:5707, or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710
+                    localhost:x           | stowage: 'localhost:x' is not a server: it has a port that is no number from 1 to 65535; write ipc, HOST:PORT as in localhost:5707, or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     cluster:0=localhost   | stowage: 'cluster:0=localhost' does not name a cluster: '0=localhost' has no port; write it like cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     """)
     void shouldSayWhatIsWrongWithTheServer(final String server, final String complaint) {
@@ -127,8 +127,10 @@ class UsageTest {
     void shouldSayHowMembersAreWritten(@TempDir final Path scratch) {
         assertThat(Cli.run("init", "--dir", scratch.toString(), "--members", "0=a:1;1=b:1")
                         .complaint(ExitCode.FAILED))
-                .isEqualTo("stowage: '0=a:1;1=b:1' in the members '0=a:1;1=b:1' is not ID=HOST:PORT; write them like"
-                        + " 0=host0:5710,1=host1:5710,2=host2:5710");
+                .isEqualTo(
+                        "stowage: '0=a:1;1=b:1' in the members '0=a:1;1=b:1' is not ID=HOST:PORT: it has a host that is neither"
+                                + " a name nor an address (IPv6 stands in brackets); write them like"
+                                + " 0=host0:5710,1=host1:5710,2=host2:5710");
         assertThat(scratch).isEmptyDirectory();
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.bench.daemons;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.session.SecretsFile;
 import java.io.BufferedReader;
@@ -27,7 +28,7 @@ final class ServerProgram {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             answers.println(server.datagramPort());
             final String endpoint = String.valueOf(server.endpoint());
-            answers.println(endpoint.substring(endpoint.lastIndexOf(':') + 1));
+            answers.println(HostPort.parse(endpoint).port());
             answers.flush();
             while (questions.readLine() != null) {
                 answers.println(server.journalPosition());

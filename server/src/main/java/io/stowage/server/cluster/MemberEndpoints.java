@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.ServerException;
 import io.stowage.server.session.ResponseChannel;
 import java.util.ArrayList;
@@ -101,18 +102,23 @@ public record MemberEndpoints(List<Member> members) {
 
     private static Member member(final String part, final String text) {
         final int equals = part.indexOf('=');
-        final int colon = part.lastIndexOf(':');
-        if (equals <= 0 || colon <= equals + 1 || !isHost(part.substring(equals + 1, colon))) {
-            throw new ServerException("'" + part + "' in the members '" + text + "' is not ID=HOST:PORT; " + EXAMPLE);
+        if (equals <= 0) {
+            throw notAMember(part, text, "has no id");
+        }
+        final HostPort endpoint;
+        try {
+            endpoint = HostPort.parse(part.substring(equals + 1));
+        } catch (final IllegalArgumentException e) {
+            throw notAMember(part, text, String.valueOf(e.getMessage()));
         }
         final int id = number(part.substring(0, equals), 0, Integer.MAX_VALUE, "id", text);
-        final int port = number(part.substring(colon + 1), 1, MAX_PORT - PORTS + 1, "port", text);
-        return new Member(id, part.substring(equals + 1, colon), port);
+        final int port = number(Integer.toString(endpoint.port()), 1, MAX_PORT - PORTS + 1, "port", text);
+        return new Member(id, HostPort.bracketed(endpoint.host()), port);
     }
 
-    /** What is no host holds another member, as behind a semicolon. */
-    private static boolean isHost(final String text) {
-        return (text.startsWith("[") && text.endsWith("]")) || text.matches("[\\p{L}\\p{N}._-]+");
+    private static ServerException notAMember(final String part, final String text, final String cause) {
+        return new ServerException(
+                "'" + part + "' in the members '" + text + "' is not ID=HOST:PORT: it " + cause + "; " + EXAMPLE);
     }
 
     private static int number(

@@ -1,9 +1,9 @@
 package io.stowage.server.door;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.ServerException;
 import java.net.InetSocketAddress;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
  * @param port 0: any that is free.
  */
 public record TlsEndpoint(String host, int port) {
-    private static final Pattern FORM =
-            Pattern.compile("(?i)(?:https://|tls:(?=.*[]:.]))?(?:\\[([^]]+)]|([^\\s:/\\[]*))(?::(\\d{1,5}))?/?");
-    private static final Pattern BARE_IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
-    private static final int MAX_PORT = 65_535;
+    /** A host that is called tls has only its port behind it. */
+    private static final Pattern SCHEME_OR_SLASH = Pattern.compile("(?i)^(?:https://|tls:(?=.*[]:.]))|/$");
+
+    private static final Pattern NO_HOST = Pattern.compile("(:[^:]*)?");
+    private static final Pattern HOST = Pattern.compile("[^\\s:/]+|[0-9a-fA-F:.]+(%.+)?");
 
     /**
      * Reads HOST or HOST:PORT as people write it; without a host it means all addresses.
@@ -24,20 +25,24 @@ public record TlsEndpoint(String host, int port) {
      * @throws ServerException if it is neither.
      */
     public static TlsEndpoint parse(final String told) {
-        final String text = told.strip();
-        if (BARE_IPV6.matcher(text).matches()) {
-            return new TlsEndpoint(text, Protocol.DEFAULT_TLS_PORT);
+        final String text = SCHEME_OR_SLASH.matcher(told.strip()).replaceAll("");
+        final HostPort endpoint;
+        try {
+            endpoint = HostPort.parse(
+                    NO_HOST.matcher(text).matches() ? "0.0.0.0" + text : text, Protocol.DEFAULT_TLS_PORT);
+        } catch (final IllegalArgumentException e) {
+            throw malformed(told, String.valueOf(e.getMessage()));
         }
-        final Matcher form = FORM.matcher(text.matches("\\d+") ? "not a host" : text);
-        final int port = !form.matches()
-                ? -1
-                : form.group(3) == null ? Protocol.DEFAULT_TLS_PORT : Integer.parseInt(form.group(3));
-        if (port < 0 || port > MAX_PORT) {
-            throw new ServerException("'" + told + "' is not an endpoint for TLS; write HOST or HOST:PORT, as in"
-                    + " stowage1.example.org:" + Protocol.DEFAULT_TLS_PORT + " or [::1]:" + Protocol.DEFAULT_TLS_PORT);
+        if (told.strip().matches("\\d+") || !HOST.matcher(endpoint.host()).matches()) {
+            throw malformed(told, "has a host that is neither a name nor an address");
         }
-        final String host = form.group(1) == null ? form.group(2) : form.group(1);
-        return new TlsEndpoint(host.isEmpty() ? "0.0.0.0" : host, port);
+        return new TlsEndpoint(endpoint.host(), endpoint.port());
+    }
+
+    private static ServerException malformed(final String told, final String cause) {
+        return new ServerException("'" + told + "' is not an endpoint for TLS: it " + cause
+                + "; write HOST or HOST:PORT, as in stowage1.example.org:" + Protocol.DEFAULT_TLS_PORT + " or [::1]:"
+                + Protocol.DEFAULT_TLS_PORT);
     }
 
     /**
@@ -56,6 +61,6 @@ public record TlsEndpoint(String host, int port) {
 
     @Override
     public String toString() {
-        return (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + port;
+        return new HostPort(host, port).toString();
     }
 }

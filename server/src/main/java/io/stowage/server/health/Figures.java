@@ -1,6 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.ResultText;
+import io.stowage.codecs.wire.HostPort;
 import java.util.Locale;
 
 /** Sizes, counts, times and addresses as people read them. */
@@ -72,6 +73,6 @@ public class Figures {
      * @return as in {@code 10.0.0.4:10201} or {@code [fd00::4]:10201}.
      */
     public static String address(final String ip, final int port) {
-        return (ip.indexOf(':') < 0 ? ip : '[' + ip + ']') + ':' + port;
+        return new HostPort(ip, port).toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.server.session;
 
 import io.aeron.Image;
+import io.stowage.codecs.wire.HostPort;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,7 @@ public final class Origin {
     /** The address that an image comes from: address without port; empty for IPC. */
     static String hostOf(final Image image) {
         final String identity = image.sourceIdentity();
-        final int colon = identity.lastIndexOf(':');
-        if (identity.startsWith("aeron:ipc") || colon < 0) {
-            return "";
-        }
-        return identity.substring(0, colon);
+        return identity.startsWith("aeron:ipc") ? "" : HostPort.beforePort(identity);
     }
 
     void tie(final int aeronSessionId, final Session session) {

@@ -1,6 +1,7 @@
 package io.stowage.server.session;
 
 import io.aeron.ChannelUri;
+import io.stowage.codecs.wire.HostPort;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,6 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
     private static final String UDP_MEDIA = "udp";
     private static final String ENDPOINT = "endpoint";
     private static final String LOCALHOST = "localhost";
-    private static final int MAX_PORT = 65_535;
 
     /** Reads a channel: the channel, or null where the server will not open it. */
     public static @Nullable ResponseChannel parse(final String text) {
@@ -41,16 +41,18 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
         if (!UDP_MEDIA.equals(uri.media()) || endpoint == null) {
             return null;
         }
-        final int colon = endpoint.lastIndexOf(':');
-        if (colon <= 0 || !isPort(endpoint.substring(colon + 1))) {
+        final HostPort target;
+        try {
+            target = HostPort.parseLenient(endpoint);
+        } catch (final IllegalArgumentException notAnEndpoint) {
             return null;
         }
-        final String host = endpoint.substring(0, colon);
+        final String host = HostPort.bracketed(target.host());
         final @Nullable InetAddress address = addressOf(host);
-        if (address == null || address.isAnyLocalAddress() || address.isMulticastAddress()) {
+        if (target.port() == 0 || address == null || address.isAnyLocalAddress() || address.isMulticastAddress()) {
             return null;
         }
-        return new ResponseChannel("aeron:udp?endpoint=" + endpoint, host, address.isLoopbackAddress());
+        return new ResponseChannel("aeron:udp?endpoint=" + target, host, address.isLoopbackAddress());
     }
 
     /** The channel with the length of its terms. */
@@ -91,15 +93,6 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
             return InetAddress.ofLiteral(host);
         } catch (final IllegalArgumentException notAnAddress) {
             return null;
-        }
-    }
-
-    private static boolean isPort(final String text) {
-        try {
-            final int port = Integer.parseInt(text);
-            return port > 0 && port <= MAX_PORT;
-        } catch (final NumberFormatException notANumber) {
-            return false;
         }
     }
 }

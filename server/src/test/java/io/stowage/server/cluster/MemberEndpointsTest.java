@@ -7,7 +7,6 @@ import io.stowage.server.ServerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberEndpointsTest {
     @Test
@@ -58,14 +57,23 @@ class MemberEndpointsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "host0:5710", "0=host0", "0=:5710", "=host0:5710", "0=a:1;1=b:1", "0=a:1 1=b:1", "0=::1:5710"
-            })
-    void shouldSayHowAMemberIsWritten(final String text) {
+    @CsvSource({
+        "'', has no id",
+        "host0:5710, has no id",
+        "=host0:5710, has no id",
+        "0=host0, has no port",
+        "0=:5710, has no host",
+        "0=host0:http, has a port that is no number from 1 to 65535",
+        "0=host0:0, has a port that is no number from 1 to 65535",
+        "0=a:1;1=b:1, has a host that is neither a name nor an address (IPv6 stands in brackets)",
+        "0=a:1 1=b:1, has a host that is neither a name nor an address (IPv6 stands in brackets)",
+        "0=::1:5710, has a host that is neither a name nor an address (IPv6 stands in brackets)",
+    })
+    void shouldSayHowAMemberIsWritten(final String text, final String cause) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
-                .hasMessage("'" + text + "' in the members '" + text
-                        + "' is not ID=HOST:PORT; write them like 0=host0:5710,1=host1:5710,2=host2:5710");
+                .hasMessage("'" + text + "' in the members '" + text + "' is not ID=HOST:PORT: it " + cause
+                        + "; write them like 0=host0:5710,1=host1:5710,2=host2:5710");
     }
 
     @ParameterizedTest
@@ -78,7 +86,7 @@ class MemberEndpointsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0=host0:http, http", "0=host0:0, 0", "0=host0:65532, 65532"})
+    @CsvSource({"0=host0:65532, 65532", "0=host0:65535, 65535"})
     void shouldRefuseWhatIsNoPort(final String text, final String port) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)

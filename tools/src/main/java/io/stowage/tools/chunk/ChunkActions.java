@@ -4,7 +4,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.codecs.AdminState;
-import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.PoolWithout;
 import io.stowage.common.text.Text;
@@ -114,20 +114,15 @@ final class ChunkActions {
 
         @Override
         protected void check() {
-            final int colon = address.lastIndexOf(':');
-            final String host = address.substring(0, Math.max(0, colon)).strip();
-            final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
             try {
-                ip = isBracketed ? host.substring(1, host.length() - 1) : host;
-                port = Integer.parseInt(address.substring(colon + 1).strip());
-            } catch (final NumberFormatException notAPort) {
-                ip = "";
-            }
-            // Without brackets the last group of an IPv6 address would be taken for a port.
-            if (ip.isEmpty() || !IpAddresses.isPort(port) || (!isBracketed && ip.indexOf(':') >= 0)) {
+                final HostPort endpoint = HostPort.parse(address);
+                ip = endpoint.host();
+                port = endpoint.port();
+            } catch (final IllegalArgumentException e) {
                 throw new ParameterException(
                         spec().commandLine(),
-                        "'" + address + "' is not an address; write it like 10.0.0.1:10201 or [fd00::1]:10201");
+                        "'" + address + "' is not an address: it " + e.getMessage()
+                                + "; write it like 10.0.0.1:10201 or [fd00::1]:10201");
             }
         }
 

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.MemberList;
 import io.stowage.client.blocking.MemberRow;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Json;
@@ -128,9 +129,7 @@ final class ClusterReplaceMember implements Runnable {
     }
 
     private static MemberEndpoints.Member at(final MemberEndpoints.Member member, final MemberNames names) {
-        final String host = names.host(member.id());
-        final boolean isBare = host.indexOf(':') >= 0 && !host.startsWith("[");
-        return new MemberEndpoints.Member(member.id(), isBare ? '[' + host + ']' : host, member.port());
+        return new MemberEndpoints.Member(member.id(), HostPort.bracketed(names.host(member.id())), member.port());
     }
 
     private MemberHoldings copy(final Path directory, final ListedHosts list, final LogCopySource source) {

@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class OwnAddress {
     /** A UDP port that nobody has at this moment. */
     static int freePort(final String host) {
         try (DatagramChannel channel = DatagramChannel.open()) {
-            channel.bind(new InetSocketAddress(host.replace("[", "").replace("]", ""), 0));
+            channel.bind(new InetSocketAddress(HostPort.unbracketed(host), 0));
             return ((InetSocketAddress) channel.getLocalAddress()).getPort();
         } catch (final IOException | RuntimeException e) {
             throw new ToolException(
@@ -46,6 +47,6 @@ final class OwnAddress {
 
     private static String bracketed(final InetAddress address) {
         final String text = address.getHostAddress();
-        return text.indexOf(':') < 0 ? text : '[' + text + ']';
+        return HostPort.bracketed(text);
     }
 }

@@ -1,5 +1,6 @@
 package io.stowage.tools.probe;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.probe.CpuSet;
 import io.stowage.server.config.Key;
@@ -21,10 +22,7 @@ record ServerNeeds(CpuSet cpus, int maxSessions, String host) {
         }
         final String endpoint =
                 settings.string(Key.CLUSTER_MEMBERS).isEmpty() ? settings.string(Key.SERVER_ENDPOINT) : "";
-        return new ServerNeeds(
-                cpus,
-                settings.count(Key.SESSION_MAX_SESSIONS),
-                endpoint.substring(0, Math.max(0, endpoint.lastIndexOf(':'))));
+        return new ServerNeeds(cpus, settings.count(Key.SESSION_MAX_SESSIONS), HostPort.beforePort(endpoint));
     }
 
     boolean isPinned() {

@@ -1,5 +1,6 @@
 package io.stowage.tools.serve;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.server.config.Key;
 import io.stowage.tools.cli.Invocation;
@@ -50,9 +51,8 @@ public final class ServerOptions {
             if (port < 0 || port > PORT_MAX) {
                 throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
             }
-            final String endpoint = settings.string(Key.SERVER_ENDPOINT);
-            final int colon = endpoint.lastIndexOf(':');
-            told.put(Key.SERVER_ENDPOINT, (colon < 0 ? "localhost" : endpoint.substring(0, colon)) + ':' + port);
+            final String host = HostPort.beforePort(settings.string(Key.SERVER_ENDPOINT));
+            told.put(Key.SERVER_ENDPOINT, (host.isEmpty() ? "localhost" : host) + ':' + port);
         }
         final Settings all = settings.with(told);
         all.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));

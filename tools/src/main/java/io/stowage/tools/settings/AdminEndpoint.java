@@ -1,5 +1,6 @@
 package io.stowage.tools.settings;
 
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.Key;
@@ -10,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads where the admin port is. */
 public final class AdminEndpoint {
-    private static final int MAX_PORT = 65_535;
-
     private AdminEndpoint() {}
 
     /**
@@ -25,18 +24,13 @@ public final class AdminEndpoint {
         if (told.isEmpty() || told.equalsIgnoreCase("none")) {
             return null;
         }
-        final int colon = told.lastIndexOf(':');
-        final boolean isBareIpv6 = !told.startsWith("[") && told.indexOf(':') != colon;
-        final boolean hasPort = colon > told.lastIndexOf(']') && !isBareIpv6;
-        final String host = (hasPort ? told.substring(0, colon) : told)
-                .replace("[", "")
-                .replace("]", "")
-                .strip();
-        final int port = hasPort ? port(told.substring(colon + 1)) : portOf(endpoint);
-        if (host.isEmpty() || port < 0 || port > MAX_PORT) {
-            throw settings.bad(Key.ADMIN_ENDPOINT, "write HOST, HOST:PORT, or none");
+        final HostPort admin;
+        try {
+            admin = HostPort.parse(told, portOf(endpoint));
+        } catch (final IllegalArgumentException e) {
+            throw settings.bad(Key.ADMIN_ENDPOINT, "it " + e.getMessage() + "; write HOST, HOST:PORT, or none");
         }
-        return new AdminSettings(host, port, Version.text())
+        return new AdminSettings(admin.host(), admin.port(), Version.text())
                 .withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));
     }
 
@@ -55,7 +49,7 @@ public final class AdminEndpoint {
         }
         final String moved;
         if (told.host().matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
-            moved = told.host().contains(":") ? '[' + told.host() + ']' : told.host();
+            moved = HostPort.bracketed(told.host());
         } else if (ResponseChannel.isLoopback(told.host()) && !ResponseChannel.isLoopback(host)) {
             moved = "localhost";
         } else {
@@ -67,15 +61,10 @@ public final class AdminEndpoint {
     /** Any free one where the server's is no port: the server says what is wrong with its endpoint. */
     private static int portOf(final String endpoint) {
         final String own = endpoint.isEmpty() ? Key.SERVER_ENDPOINT.defaultText() : endpoint;
-        final int port = port(own.substring(own.lastIndexOf(':') + 1));
-        return port > MAX_PORT ? 0 : Math.max(port, 0);
-    }
-
-    private static int port(final String text) {
         try {
-            return Integer.parseInt(text.strip());
-        } catch (final NumberFormatException notANumber) {
-            return -1;
+            return HostPort.parseLenient(own).port();
+        } catch (final IllegalArgumentException noEndpoint) {
+            return 0;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.tools.settings;
 
 import io.stowage.api.HttpsDoor;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.config.Settings;
 import io.stowage.console.Console;
@@ -93,12 +94,13 @@ public final class ServerSettings {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }
             // The server says what is wrong with its endpoint, where something is.
-            final String own = endpoint.substring(endpoint.lastIndexOf(':') + 1);
-            final int port = told.equals("next") ? Protocol.nextPort(Integer.parseInt(own)) : Integer.parseInt(told);
+            final int port = told.equals("next")
+                    ? Protocol.nextPort(HostPort.parseLenient(endpoint).port())
+                    : Integer.parseInt(told);
             if (port >= 0 && port <= MAX_PORT) {
                 return port;
             }
-        } catch (final NumberFormatException notANumber) {
+        } catch (final IllegalArgumentException noPort) {
             if (told.equals("next")) {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }

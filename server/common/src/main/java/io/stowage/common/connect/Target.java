@@ -1,6 +1,7 @@
 package io.stowage.common.connect;
 
 import io.stowage.client.ServerChannel;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.MediaDriverProcess;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Target(String channel, @Nullable String aeronDirectory, String name, Path directory) {
     private static final String IPC = "ipc";
-    private static final int PORT_MAX = 65_535;
 
     /** Where the server takes datagrams of chunks; null for shared memory, and where the members of a cluster have no ports for them. */
     @Nullable
@@ -37,14 +37,14 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
             return members.isEmpty() ? null : members;
         }
         final String prefix = "aeron:udp?endpoint=";
-        final int colon = channel.lastIndexOf(':');
         if (!channel.startsWith(prefix) || channel.indexOf('|') >= 0) {
             return null;
         }
         try {
-            final int port = Protocol.nextPort(Integer.parseInt(channel.substring(colon + 1)));
-            return port > PORT_MAX ? null : "datagram:" + channel.substring(prefix.length(), colon) + ':' + port;
-        } catch (final NumberFormatException noPort) {
+            final HostPort server = HostPort.parseLenient(channel.substring(prefix.length()));
+            final int port = Protocol.nextPort(server.port());
+            return port > HostPort.MAX_PORT ? null : "datagram:" + new HostPort(server.host(), port);
+        } catch (final IllegalArgumentException noEndpoint) {
             return null;
         }
     }
@@ -83,7 +83,7 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         if (!channel.startsWith(prefix)) {
             return false;
         }
-        return isLoopback(channel.substring(prefix.length(), Math.max(prefix.length(), channel.lastIndexOf(':'))));
+        return isLoopback(HostPort.beforePort(channel.substring(prefix.length())));
     }
 
     private static boolean isLoopback(final String host) {
@@ -117,14 +117,9 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         if (told.startsWith("aeron:")) {
             return new Target(told, null, told, directory);
         }
-        final int colon = told.lastIndexOf(':');
-        final boolean hasPort =
-                colon > 0 && told.indexOf(']') < colon && (told.startsWith("[") || told.indexOf(':') == colon);
-        final String host = hasPort ? told.substring(0, colon) : told;
-        final int port = hasPort ? port(told, told.substring(colon + 1)) : Protocol.DEFAULT_PORT;
-        final String endpoint =
-                (host.indexOf(':') >= 0 && !host.startsWith("[") ? '[' + host + ']' : host) + ':' + port;
-        if (nobodyListens(host, port)) {
+        final HostPort server = server(told);
+        final String endpoint = server.toString();
+        if (nobodyListens(server.host(), server.port())) {
             throw new NoAnswerException(
                     isDefault
                             ? "no server runs on " + directory + " or listens on " + endpoint
@@ -134,28 +129,23 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return new Target("aeron:udp?endpoint=" + endpoint, null, endpoint, directory);
     }
 
-    private static int port(final String told, final String text) {
+    private static HostPort server(final String told) {
         try {
-            final int port = Integer.parseInt(text);
-            if (port > 0 && port <= PORT_MAX) {
-                return port;
-            }
-        } catch (final NumberFormatException notANumber) {
-            throw notAServer(told);
+            return HostPort.hasPort(told) ? HostPort.parse(told) : HostPort.parse(told, Protocol.DEFAULT_PORT);
+        } catch (final IllegalArgumentException e) {
+            throw notAServer(told, String.valueOf(e.getMessage()));
         }
-        throw notAServer(told);
     }
 
-    private static ToolException notAServer(final String told) {
-        return new ToolException(
-                "'" + told + "' is not a server; write ipc, HOST:PORT as in localhost:" + Protocol.DEFAULT_PORT
-                        + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
+    private static ToolException notAServer(final String told, final String cause) {
+        return new ToolException("'" + told + "' is not a server: it " + cause
+                + "; write ipc, HOST:PORT as in localhost:" + Protocol.DEFAULT_PORT
+                + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
     }
 
     /** A port of this machine that can be bound has no listener; of other machines nothing is known until they answer. */
     private static boolean nobodyListens(final String host, final int port) {
-        final InetSocketAddress address =
-                new InetSocketAddress(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, port);
+        final InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
             throw new ToolException("there is no host '" + host + "'; check the name, or use an address");
         }

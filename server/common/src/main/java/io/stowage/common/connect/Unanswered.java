@@ -7,6 +7,7 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.SessionContext;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Silence;
@@ -52,7 +53,7 @@ public final class Unanswered {
         final Map<Integer, Long> streams = new HashMap<>();
         for (final MemberEndpoints.Member member : members.members()) {
             final String moved = hosts.getOrDefault(member.id(), "");
-            final String host = moved.contains(":") && !moved.startsWith("[") ? '[' + moved + ']' : moved;
+            final String host = HostPort.bracketed(moved);
             final MemberEndpoints.Member there =
                     host.isEmpty() ? member : new MemberEndpoints.Member(member.id(), host, member.port());
             streams.put(

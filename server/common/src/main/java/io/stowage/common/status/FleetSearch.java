@@ -4,6 +4,7 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.text.ToolException;
 import io.stowage.scenario.NearestName;
@@ -11,6 +12,7 @@ import io.stowage.server.health.Fleet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the chunk, node or pool that a person named, or says why not. */
 public final class FleetSearch {
@@ -36,16 +38,13 @@ public final class FleetSearch {
      * @throws ToolException if there is none, or more than one.
      */
     public static ChunkRow chunk(final Fleet fleet, final String name) {
-        final int colon = name.lastIndexOf(':');
-        final String port = name.substring(colon + 1);
-        // Without brackets the last group of an IPv6 address would be taken for a port.
-        final boolean hasPort = colon > 0 && port.matches("[0-9]{1,5}") && !isIp(name);
-        final NodeRow node = node(fleet, (hasPort ? name.substring(0, colon) : name).replaceAll("^\\[|]$", ""));
+        final HostPort endpoint = endpointOf(name);
+        final NodeRow node = node(fleet, endpoint == null ? HostPort.unbracketed(name) : endpoint.host());
         final List<ChunkRow> there = fleet.chunks().stream()
                 .filter(chunk -> chunk.node() == node.node())
                 .toList();
         final List<ChunkRow> found = there.stream()
-                .filter(chunk -> !hasPort || chunk.port() == Integer.parseInt(port))
+                .filter(chunk -> endpoint == null || chunk.port() == endpoint.port())
                 .toList();
         if (found.size() == 1) {
             return found.getFirst();
@@ -120,6 +119,15 @@ public final class FleetSearch {
     private static String nearest(final String name, final List<String> known) {
         final String nearest = NearestName.near(name, known);
         return nearest.isEmpty() ? "" : "; the nearest one is '" + nearest + "'";
+    }
+
+    /** Null where the name is a node's alone. Without brackets the last group of an IPv6 address would be taken for a port. */
+    private static @Nullable HostPort endpointOf(final String name) {
+        try {
+            return isIp(name) ? null : HostPort.parseLenient(name);
+        } catch (final IllegalArgumentException noEndpoint) {
+            return null;
+        }
     }
 
     private static boolean isIp(final String text) {
