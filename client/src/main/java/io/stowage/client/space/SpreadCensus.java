@@ -51,6 +51,7 @@ final class SpreadCensus {
     private final int[] waitingByBucket = new int[ExtentIndex.BUCKETS];
     private final int[] refusedByBucket = new int[ExtentIndex.BUCKETS];
     private int poorExtents;
+    private int waitingExtents;
     private int scanned;
 
     SpreadCensus(final ExtentIndex index, final FleetView view) {
@@ -103,6 +104,7 @@ final class SpreadCensus {
             } else {
                 row.movesWaiting += sign;
                 waitingByBucket[bucket] += sign;
+                waitingExtents += sign;
             }
         }
         for (int checks = extent.isReadable() ? extent.stopping() : 0; checks != 0; checks &= checks - 1) {
@@ -161,6 +163,11 @@ final class SpreadCensus {
     /** Extents that a move would spread better. */
     int poorExtents() {
         return poorExtents;
+    }
+
+    /** Whether the move of any of these has not been refused. */
+    boolean hasWaitingExtents() {
+        return waitingExtents > 0;
     }
 
     boolean hasPoorExtents(final int bucket, final boolean refusedToo) {

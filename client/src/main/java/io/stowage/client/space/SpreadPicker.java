@@ -183,17 +183,17 @@ final class SpreadPicker {
                 bucket = (bucket + 1) % ExtentIndex.BUCKETS;
                 work += collect(counts);
             } else {
-                beginPass();
+                beginPass(counts);
                 break;
             }
         }
         return looks;
     }
 
-    private void beginPass() {
-        bucketsLeft = ExtentIndex.BUCKETS;
+    private void beginPass(final SpreadCensus counts) {
         resumeAtNs = nowNs + PASS_PAUSE_NS;
         isRetrying = nowNs - retryAtNs >= 0;
+        bucketsLeft = isRetrying || counts.hasWaitingExtents() ? ExtentIndex.BUCKETS : 0;
         if (isRetrying) {
             refusals = 0;
             retryAtNs = nowNs + retryNs;
