@@ -127,21 +127,27 @@ public final class BalancePlanner {
     private void plan(final int pool, final int tier, final long nowMs, final long activeMs) {
         if (activeMs - pools.run(pool, tier, Run.AGED_AT) >= rules.confirmationMs()) {
             pools.run(pool, tier, Run.AGED_AT, activeMs);
-            forgetUnconfirmed(pool, tier);
+            forgetUnconfirmed(pool, tier, false);
+        }
+        final boolean learns = cluster.level() >= RulesLevel.V0_4;
+        if (learns && !hasCopies(pool, tier)) {
+            // Each move holds space at its destination, so all that still count have failed or were given back.
+            forgetUnconfirmed(pool, tier, true);
         }
         targets.find(pool, tier, isRemoving);
         imbalance.of(targets);
-        final boolean learns = cluster.level() >= RulesLevel.V0_4;
         if (learns && search.review(rules.moversShare(nowMs) == 1, activeMs)) {
             targets.find(pool, tier, isRemoving);
             imbalance.of(targets);
         }
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
+        if (learns && search.endsIn(state)) {
+            search.settle(activeMs);
+            targets.find(pool, tier, isRemoving);
+            imbalance.of(targets);
+        }
         if (state == BalanceState.EVEN) {
             pools.run(pool, tier, Run.IS_RUNNING, 0);
-            if (targets.corrections().isSearching()) {
-                search.settle(activeMs);
-            }
         } else if (state == BalanceState.STARTING) {
             start(pool, tier);
             if (learns) {
@@ -153,7 +159,7 @@ public final class BalancePlanner {
         }
         final boolean moves = (!imbalance.isEven() || targets.corrections().isSearching())
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
-        final boolean freesSpace = learns && drains.plan();
+        final boolean freesSpace = learns && drains.plan(nowMs);
         final double moversShare = moves || freesSpace ? rules.moversShare(nowMs) : 0;
         for (int position = targets.start(); position < targets.end(); position++) {
             final long toFree = freesSpace ? drains.toGive(position) : 0;
@@ -166,12 +172,22 @@ public final class BalancePlanner {
         index.emptiest().close();
     }
 
+    private boolean hasCopies(final int pool, final int tier) {
+        final TopologyOrder order = index.order();
+        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
+            if (loads.arriving(order.chunk(position), tier) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Nobody tells of a move that has failed. */
-    private void forgetUnconfirmed(final int pool, final int tier) {
+    private void forgetUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();
         for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
             final int chunk = order.chunk(position);
-            plan.set(chunk, tier, OfTier.LEAVING_AGED, plan.get(chunk, tier, OfTier.LEAVING));
+            plan.set(chunk, tier, OfTier.LEAVING_AGED, recentToo ? 0 : plan.get(chunk, tier, OfTier.LEAVING));
             plan.set(chunk, tier, OfTier.LEAVING, 0);
         }
     }
@@ -201,7 +217,8 @@ public final class BalancePlanner {
         final int chunk = targets.chunk(position);
         // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
         final long unsure = ChunkLoads.stored(loads.unmeasured(chunk, targets.tier()), targets.thinSparsePpm());
-        if (!targets.takesPart(position) || !index.isEligible(chunk)) {
+        final boolean isSettled = targets.corrections().isSettled() && targets.isLevelled(position);
+        if (!targets.takesPart(position) || !index.isEligible(chunk) || isSettled) {
             return 0;
         }
         return (isSearching ? search.toGive(position) : targets.load(position) - targets.target(position)) - unsure;

@@ -49,8 +49,9 @@ public final class BalanceRules {
     public BalanceState state(final int pool, final int tier, final Imbalance imbalance, final long nowMs) {
         final boolean isRunning = pools.run(pool, tier, Run.IS_RUNNING) != 0;
         final boolean isStalled = isRunning && idleMs(pool, tier) > patienceMs();
-        final boolean isDone =
-                (isRunning && !isStalled) ? (imbalance.isEven() && imbalance.underWay() == 0) : !imbalance.isUneven();
+        final boolean isDone = (isRunning && !isStalled)
+                ? (imbalance.isEven() && imbalance.underWay() == 0 && areLoadsSure(pool, tier, imbalance))
+                : !imbalance.isUneven();
         final boolean searches = imbalance.needsSearch() && !isStalled && moversShare(nowMs) == 1;
         if (isDone && !searches) {
             return BalanceState.EVEN;
@@ -77,6 +78,11 @@ public final class BalanceRules {
             return BalanceState.BLOCKED;
         }
         return isTopologyStable(nowMs) ? BalanceState.STARTING : BalanceState.TOPOLOGY_CHANGING;
+    }
+
+    /** A thin segment that has just arrived counts twice, so its chunk may still lack some. Where new ones keep coming, the wait has a limit. */
+    boolean areLoadsSure(final int pool, final int tier, final Imbalance imbalance) {
+        return cluster.level() < RulesLevel.V0_4 || imbalance.isAllMeasured() || idleMs(pool, tier) >= confirmationMs();
     }
 
     /** Whether a state is one of those in which balance yields to more urgent copies. */

@@ -1,5 +1,6 @@
 package io.stowage.engine.balance;
 
+import io.stowage.codecs.BalanceState;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
@@ -27,6 +28,9 @@ final class BalanceSearch {
 
     /** A chunk gives this part of its lead in one plan: others fill the same destinations meanwhile. */
     private static final int PLANS_TO_LEVEL = 4;
+
+    /** A thin fill that stays off for so many plans in a row has changed, and does not just vary. */
+    private static final int UNEVEN_PLANS = 6;
 
     private static final long SETTLED_MS = 24 * 3_600_000L;
 
@@ -60,20 +64,22 @@ final class BalanceSearch {
         final TargetCorrections corrections = targets.corrections();
         final boolean mayGoOn =
                 doAllMove && imbalance.maySearch() && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
+        set(Feedback.UNEVEN_PLANS, imbalance.isInDoubt() ? get(Feedback.UNEVEN_PLANS) + 1 : 0);
+        final boolean isOutdated = imbalance.areLevelsUneven()
+                || get(Feedback.UNEVEN_PLANS) >= UNEVEN_PLANS
+                || activeMs - get(Feedback.SETTLED_AT) >= SETTLED_MS;
         if (corrections.layout() != get(Feedback.LAYOUT)
                 || (corrections.isSearching() && !mayGoOn)
-                || (corrections.isSettled()
-                        && (imbalance.areLevelsUneven() || activeMs - get(Feedback.SETTLED_AT) >= SETTLED_MS))) {
+                || (corrections.isSettled() && isOutdated)) {
             set(Feedback.LAYOUT, corrections.layout());
             enter(false, 0);
             return corrections.isSearching() || corrections.isSettled();
         }
+        final boolean isSure = rules.areLoadsSure(targets.pool(), targets.tier(), imbalance);
         set(
                 Feedback.FRUITLESS_PLANS,
-                hasProgress || !mayGoOn ? 0 : get(Feedback.FRUITLESS_PLANS) + (hasRefusal ? 1 : 0));
-        final boolean isStuck = get(Feedback.FRUITLESS_PLANS) >= FRUITLESS_PLANS
-                && (imbalance.isAllMeasured()
-                        || rules.idleMs(targets.pool(), targets.tier()) >= rules.confirmationMs());
+                hasProgress || !mayGoOn || !isSure ? 0 : get(Feedback.FRUITLESS_PLANS) + (hasRefusal ? 1 : 0));
+        final boolean isStuck = get(Feedback.FRUITLESS_PLANS) >= FRUITLESS_PLANS;
         if (corrections.isSearching()) {
             if (isStuck) {
                 settle(activeMs);
@@ -81,6 +87,7 @@ final class BalanceSearch {
             return isStuck;
         }
         final boolean begins = mayGoOn
+                && isSure
                 && (imbalance.needsSearch()
                         ? isStuck || imbalance.areLevelsEven()
                         : isStuck && imbalance.areLevelsUneven());
@@ -91,14 +98,25 @@ final class BalanceSearch {
         return begins;
     }
 
-    /** Ends the search that runs. */
+    /** Whether a search, or a run over thin data, has nothing left to do for the sound chunks. */
+    boolean endsIn(final BalanceState state) {
+        final TargetCorrections corrections = targets.corrections();
+        if (corrections.isSearching()) {
+            return state == BalanceState.EVEN;
+        }
+        return corrections.keepsDirections()
+                && imbalance.maySearch()
+                && (state == BalanceState.EVEN || (state == BalanceState.BLOCKED && !imbalance.areLevelsUneven()));
+    }
+
+    /** Takes the loads as the targets. */
     void settle(final long activeMs) {
         for (int position = targets.start(); position < targets.end(); position++) {
             plan.set(
                     targets.chunk(position),
                     targets.tier(),
                     Correction.OFFSET,
-                    targets.load(position) - targets.target(position));
+                    targets.load(position) - targets.corrections().uncorrected(position));
         }
         enter(false, Math.max(1, activeMs));
     }

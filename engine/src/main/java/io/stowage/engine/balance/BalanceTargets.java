@@ -74,6 +74,7 @@ public final class BalanceTargets {
     private int pool;
     private int tier;
     private boolean hasThinData;
+    private boolean isAnyBoundBroken;
     private int start;
     private int end;
     private long thinSparsePpm;
@@ -114,6 +115,7 @@ public final class BalanceTargets {
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
         overflow = 0;
+        isAnyBoundBroken = false;
         weighThin();
         collect(leaves);
         final long capacity = sum(sharingCapacity, start, end);
@@ -326,6 +328,8 @@ public final class BalanceTargets {
     private void assignDomain(final int at, final int from, final int to, final double level, final boolean isBound) {
         final double free = heldAt(at - 1, from, to, level);
         final double amount = bounded(at, from, to, free);
+        final double now = (double) sum(stayingLoad, from, to);
+        isAnyBoundBroken |= Math.abs(now - Math.clamp(now, least[at], most[at])) > config.value(Setting.EXTENT_BYTES);
         // A domain that cannot give up what it holds stays above high water.
         final double own = levelFor(at - 1, from, to, amount, level, limitLevel);
         assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));
@@ -348,6 +352,11 @@ public final class BalanceTargets {
     /** Whether loads change without a move or an allocation. */
     boolean hasThinData() {
         return hasThinData;
+    }
+
+    /** Whether a domain holds more or less than well spread extents put there. The bounds of the others may be too narrow then. */
+    boolean isAnyBoundBroken() {
+        return isAnyBoundBroken;
     }
 
     TargetCorrections corrections() {

@@ -22,11 +22,11 @@ import java.util.function.IntPredicate;
  *
  * <ul>
  *   <li>the free space outside the r emptiest places takes all that leaves or has to be rebuilt, or
- *   <li>the size outside the r largest takes (w - r) / w of all data, so that {@link SpaceForDrains} can make room.
+ *   <li>the size outside the r largest takes what has to be there by the {@link WidthMix}, so that {@link SpaceForDrains} can make room.
  * </ul>
  *
  * It also ends if each node has space for its own segments, and for all that can come from elsewhere. It <b>cannot end</b> if too few places remain, or if they are too
- * small even for extents of the narrowest width and without any rebuild. Between the two the answer is not known.
+ * small even for extents of the narrowest width and without any rebuild. Nor can it where it needs the space of rebuilds, which come first. Otherwise the answer is not known.
  */
 public final class DrainBounds {
     private final ChunkTable chunks;
@@ -36,11 +36,14 @@ public final class DrainBounds {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final BalanceTargets targets;
+    private final WidthMix mix;
 
     // By place.
     private final long[] staying;
     private final long[] leaving;
+    private final long[] lost;
     private final long[] free;
+    private final long[] sorted;
 
     /** Without a segment for each chunk: the rest may be too small for one. */
     private final long[] usable;
@@ -54,6 +57,7 @@ public final class DrainBounds {
     private long totalBytes;
     private long leavingBytes;
     private long lostBytes;
+    private long arrivingBytes;
     private long silentBytes;
     private long fullestBytes;
     private long missingBytes;
@@ -68,18 +72,20 @@ public final class DrainBounds {
         this.targets = targets;
         staying = new long[chunks.capacity()];
         leaving = new long[chunks.capacity()];
+        mix = new WidthMix(tables);
+        lost = new long[chunks.capacity()];
+        sorted = new long[chunks.capacity()];
         free = new long[chunks.capacity()];
         usable = new long[chunks.capacity()];
         sizes = new long[chunks.capacity()];
     }
 
     /** Of the chunks, by their rows, without which the targets were found last. */
-    public Feasibility judge(final IntPredicate leaves) {
+    public Feasibility judge(final IntPredicate leaves, final long nowMs) {
         collect(leaves);
-        final long widths = targets.widths() == 0 ? 2 : targets.widths();
-        final int widest = Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
-        final long mostOnAPlace =
-                Math.max(fullestBytes, Math.ceilDiv(totalBytes, Math.max(1, Long.numberOfTrailingZeros(widths))));
+        mix.measure(targets, nowMs);
+        final int widest = mix.widest();
+        final long mostOnAPlace = Math.max(fullestBytes, Math.ceilDiv(totalBytes, mix.narrowest()));
         missingBytes = leavingBytes;
         for (int place = 0; place < places; place++) {
             missingBytes -= Math.min(free[place], mostOnAPlace - staying[place]);
@@ -89,7 +95,40 @@ public final class DrainBounds {
             return Feasibility.NO;
         }
         missingBytes = staysOnItsNodes(mostOnAPlace) ? 0 : missingToBeSure(widest);
-        return missingBytes == 0 ? Feasibility.YES : Feasibility.NOT_KNOWN;
+        if (missingBytes == 0) {
+            return Feasibility.YES;
+        }
+        final long lackingBytes = mix.isKnown() ? missingForCertain() : 0;
+        missingBytes = lackingBytes > 0 ? lackingBytes : missingBytes;
+        return lackingBytes > 0 ? Feasibility.NO : Feasibility.NOT_KNOWN;
+    }
+
+    /** What has no place even if nothing is rebuilt, or else what the drain would take from the rebuilds. */
+    private long missingForCertain() {
+        final long withoutRebuilds = unplacedBytes(true, false);
+        if (withoutRebuilds > 0 || lostBytes == 0) {
+            return withoutRebuilds;
+        }
+        return unplacedBytes(false, false) - unplacedBytes(false, true) - segmentBytes();
+    }
+
+    /** What does not fit in the best arrangement: at least, or with the leaving chunks at most. A segment that is being copied counts once. */
+    private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
+        long outside = 0;
+        for (int place = 0; place < places; place++) {
+            sorted[place] =
+                    staying[place] + free[place] + (withLost ? lost[place] : 0) + (withLeaving ? leaving[place] : 0);
+            outside += sorted[place];
+        }
+        Arrays.sort(sorted, 0, places);
+        final long bytes = totalBytes - Math.min(arrivingBytes, lostBytes + leavingBytes);
+        long unplaced = 0;
+        for (int largest = 0; largest < mix.widest(); largest++) {
+            final long needed = withLeaving ? mix.mostOutside(largest, bytes) : mix.leastOutside(largest, bytes);
+            unplaced = Math.max(unplaced, needed - outside);
+            outside -= sorted[places - 1 - largest];
+        }
+        return unplaced;
     }
 
     /** The free space that the last drain lacks at least; where its end is not known, what it lacks for a certain one. */
@@ -99,12 +138,12 @@ public final class DrainBounds {
 
     private void collect(final IntPredicate leaves) {
         places = placesLeft = takers = 0;
-        totalBytes = leavingBytes = lostBytes = silentBytes = fullestBytes = 0;
+        totalBytes = leavingBytes = lostBytes = arrivingBytes = silentBytes = fullestBytes = 0;
         final long segmentBytes = segmentBytes();
         int end;
         for (int start = targets.start(); start < targets.end(); start = end) {
             end = RebuildHeadroom.nodesApart(config) ? order.end(start, TopologyOrder.NODE) : start + 1;
-            staying[places] = leaving[places] = free[places] = usable[places] = sizes[places] = 0;
+            staying[places] = leaving[places] = lost[places] = free[places] = usable[places] = sizes[places] = 0;
             final long totalBefore = totalBytes;
             boolean isLeft = false;
             for (int position = start; position < end; position++) {
@@ -123,12 +162,14 @@ public final class DrainBounds {
         // A thin segment that stores nothing needs a destination too.
         final long load = Math.max(targets.load(position), Long.signum(loads.reported(chunk, targets.tier())));
         totalBytes += load;
+        arrivingBytes += loads.arriving(chunk, targets.tier());
         if (leaves.test(chunk)) {
             leaving[places] += load;
             return false;
         }
         if (targets.role(position) == BalanceRole.LOST) {
             lostBytes += load;
+            lost[places] += load;
             return load > 0;
         }
         final boolean isSilent = chunks.health(chunk) == Health.DISCONNECTED.value();
@@ -177,7 +218,7 @@ public final class DrainBounds {
         long missing = 0;
         for (int blocked = 0; blocked < widest; blocked++) {
             final long withoutMoreMoves = leavingBytes + lostBytes + silentBytes - usableOutside;
-            final long withMoreMoves = Math.ceilDiv(totalBytes, widest) * (widest - blocked) - sizeOutside;
+            final long withMoreMoves = mix.mostOutside(blocked, totalBytes) - sizeOutside;
             missing = Math.max(missing, Math.min(withoutMoreMoves, withMoreMoves));
             usableOutside -= usable[places - 1 - blocked];
             sizeOutside -= sizes[places - 1 - blocked];

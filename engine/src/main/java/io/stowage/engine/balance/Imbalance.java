@@ -52,6 +52,7 @@ public final class Imbalance {
     private long highestLevelPpm;
     private boolean areLevelsUneven;
     private boolean areLevelsEven;
+    private boolean isInDoubt;
     private boolean maySearch;
     private boolean needsSearch;
     private boolean hasJustDrained;
@@ -77,7 +78,7 @@ public final class Imbalance {
         lack = highestLevelPpm = 0;
         lowestLevelPpm = Integer.MAX_VALUE;
         maySearch = cluster.level() >= RulesLevel.V0_4;
-        hasJustDrained = areLevelsUneven = false;
+        hasJustDrained = areLevelsUneven = isInDoubt = false;
         areLevelsEven = isAllMeasured = true;
         for (int position = targets.start(); position < targets.end(); position++) {
             add(targets, position);
@@ -100,7 +101,7 @@ public final class Imbalance {
         final boolean mayGetEvener = bound > 0
                 && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM)
                         ? gapPpm > startPpm
-                        : Long.bitCount(targets.widths()) > 1 && gapPpm > 2 * startPpm);
+                        : (Long.bitCount(targets.widths()) > 1 || targets.isAnyBoundBroken()) && gapPpm > 2 * startPpm);
         needsSearch = maySearch
                 && (targets.corrections().isSearching()
                         || (mayGetEvener && !targets.corrections().isSettled()));
@@ -160,16 +161,22 @@ public final class Imbalance {
             canEmptyFailing |= targets.givesAnywhere(position);
         } else if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
-            isEven = false;
-            isAnyShort |= over < 0;
             // A tight drain fills whatever has space, and what it left above high water should not stay there.
             final boolean isOverfilled = hasJustDrained
                     && over > 0
                     && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM));
-            final boolean isFar = off >= ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
-            isUneven |= isFar || isOverfilled;
+            final long startBytes = ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
+            final boolean isFar = off >= startBytes || isOverfilled;
+            final boolean mayVary = targets.hasThinData() && off < 2 * startBytes;
+            if (targets.corrections().isSettled() && targets.isLevelled(position) && (!isFar || mayVary)) {
+                isInDoubt |= isFar;
+                return;
+            }
+            isEven = false;
+            isAnyShort |= over < 0;
+            isUneven |= isFar;
             areLevelsEven &= !targets.isLevelled(position);
-            areLevelsUneven |= (isFar || isOverfilled) && targets.isLevelled(position);
+            areLevelsUneven |= isFar && targets.isLevelled(position);
         }
     }
 
@@ -188,6 +195,11 @@ public final class Imbalance {
     /** As {@link #isUneven}, of the sound chunks alone. */
     boolean areLevelsUneven() {
         return areLevelsUneven;
+    }
+
+    /** Whether thin data that was even is so far off that balance starts if it stays so. */
+    boolean isInDoubt() {
+        return isInDoubt;
     }
 
     /** As {@link #isEven}, of the sound chunks alone. */

@@ -126,8 +126,16 @@ public final class MoveAccounting {
         }
     }
 
-    /** A report or a delta has fewer nominal bytes on a chunk. Whether they were moved or deleted nobody tells, and the plan needs not know. */
-    public void left(final int chunk, final int tier, final long bytes) {
+    /**
+     * A report or a delta changes the nominal bytes on a chunk. Whether those that left were moved or deleted nobody tells, and the plan needs not know.
+     *
+     * @param arrivedBytes reserved before, and part of the growth now. From level 4 on they hide no segments that left.
+     */
+    public void settled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
+        final long bytes = (cluster.level() >= RulesLevel.V0_4 ? arrivedBytes : 0) - growthBytes;
+        if (bytes <= 0) {
+            return;
+        }
         if (plan.get(chunk, tier, OfTier.DRAIN_SINCE) != 0) {
             plan.set(chunk, tier, OfTier.DRAINED_AT, steering.get(Field.TICK_AT));
         }

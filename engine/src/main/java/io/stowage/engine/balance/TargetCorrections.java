@@ -16,7 +16,7 @@ import io.stowage.engine.state.Tables;
  * Applies to the targets what {@link BalanceSearch} has stored, as long as the pool has the same chunks in the same roles. It changes no table.
  *
  * <ul>
- *   <li>After a search, each target is shifted to what its chunk held then.
+ *   <li>After a search, or a run over thin data, each target is shifted to what its chunk held then.
  *   <li>During a run over thin data, a chunk either gives or gains, unless it is as far off as starts a run. So a fill that varies is not chased.
  * </ul>
  */
@@ -26,6 +26,10 @@ final class TargetCorrections {
     private final PoolTable pools;
     private final PlanTable plan;
     private final ChunkLoads loads;
+
+    /** By position. */
+    private final long[] uncorrected;
+
     private long layout;
     private boolean isSearching;
     private boolean isSettled;
@@ -37,6 +41,7 @@ final class TargetCorrections {
         pools = tables.pools;
         plan = tables.plan;
         loads = tables.loads;
+        uncorrected = new long[tables.chunks.capacity()];
     }
 
     /** The arrays are those of the targets, by position. */
@@ -47,7 +52,12 @@ final class TargetCorrections {
         final boolean holds = layout == pools.feedback(pool, tier, Feedback.LAYOUT);
         isSearching = holds && pools.is(pool, tier, Feedback.IS_SEARCHING);
         isSettled = holds && pools.is(pool, tier, Feedback.SETTLED_AT);
-        keepsDirections = holds && !isSearching && found.hasThinData() && pools.run(pool, tier, Run.IS_RUNNING) != 0;
+        keepsDirections = holds
+                && !isSearching
+                && !isSettled
+                && found.hasThinData()
+                && pools.run(pool, tier, Run.IS_RUNNING) != 0;
+        System.arraycopy(targets, found.start(), uncorrected, found.start(), found.end() - found.start());
         for (int position = found.start(); (isSettled || keepsDirections) && position < found.end(); position++) {
             if (found.isLevelled(position)) {
                 final long offset = isSettled ? plan.get(found.chunk(position), tier, Correction.OFFSET) : 0;
@@ -82,6 +92,11 @@ final class TargetCorrections {
 
     private static long mix(final long hash, final long value) {
         return ClusterTable.drawn(hash + value, 0);
+    }
+
+    /** The target that the sums alone give. */
+    long uncorrected(final int position) {
+        return uncorrected[position];
     }
 
     long layout() {

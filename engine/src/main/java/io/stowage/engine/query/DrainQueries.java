@@ -130,7 +130,7 @@ final class DrainQueries {
                 targets.find(pool, tier, leaves);
                 imbalance.of(targets);
                 headroom.measure(pool, tier, leaves);
-                judge();
+                judge(query.timestampMs());
                 encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
                 reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
@@ -156,7 +156,7 @@ final class DrainQueries {
             if (isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier]) {
                 targets.find(chunks.pool(chunk), tier, leaves);
                 headroom.measure(chunks.pool(chunk), tier, leaves);
-                judge();
+                judge(query.timestampMs());
                 bytes += loads.reported(chunk, tier);
                 pendingBytes +=
                         space.term(chunk, tier, Term.THICK_PENDING) + space.term(chunk, tier, Term.THIN_PENDING);
@@ -272,9 +272,9 @@ final class DrainQueries {
     }
 
     /** By the targets and the headroom that were found last. */
-    private void judge() {
+    private void judge(final long nowMs) {
         if (cluster.level() >= RulesLevel.V0_4) {
-            feasibility = bounds.judge(leaves);
+            feasibility = bounds.judge(leaves, nowMs);
             // The headroom counts the rebuilds too, which get their space first.
             missingBytes = Math.max(bounds.missingBytes(), feasibility == Feasibility.NO ? headroom.missingBytes() : 0);
         } else {

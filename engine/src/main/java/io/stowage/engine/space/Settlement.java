@@ -57,8 +57,6 @@ public final class Settlement {
             accounting.add(chunk, tier, priority, Term.THICK, growth);
             accounting.add(chunk, tier, priority, Term.THICK_RX, rxGrowth);
         }
-        if (growth < 0) {
-            moves.left(chunk, tier, -growth);
-        }
+        moves.settled(chunk, tier, growth, becameLive);
     }
 }

@@ -71,6 +71,24 @@ public final class SpreadReports {
         return isCounted(pool, tier, Count.MOVES_WAITING, nowMs);
     }
 
+    /** The number of extents in a tier of a pool, which no change of the chunks outdates; 0 unless every extent manager with data has a recent report. */
+    public long extents(final int pool, final int tier, final long nowMs) {
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em) && ems.hasData(em) && !isCurrentSince(em, 1, nowMs)) {
+                return 0;
+            }
+        }
+        long extents = 0;
+        for (int row = 0; row < spread.highWater(); row++) {
+            if (spread.poolId(row) == pools.id(pool) && spread.tier(row) == tier && ems.hasData(spread.em(row))) {
+                for (int losses = 0; losses < SpreadTable.LOSSES; losses++) {
+                    extents += spread.survival(row, SpreadTable.Level.CHUNK, losses);
+                }
+            }
+        }
+        return extents;
+    }
+
     /** Whether rebuilds can make progress in a pool. A heartbeat names no pool, so without a current report it counts wherever its sender may have data. */
     public boolean isRebuilding(final int pool, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {

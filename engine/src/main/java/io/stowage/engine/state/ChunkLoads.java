@@ -39,6 +39,11 @@ public final class ChunkLoads {
                 + space.term(chunk, tier, Term.THIN_NEW_AGING);
     }
 
+    /** Nominal bytes of copies to a chunk that run, or whose end is not reported yet. */
+    public long arriving(final int chunk, final int tier) {
+        return space.term(chunk, tier, Term.THICK_RX) + space.term(chunk, tier, Term.THIN_RX);
+    }
+
     /** What a segment of a chunk is taken to weigh, bytes. */
     public long ofSegment(final int chunk, final int spaceClass, final long nominalBytes) {
         return SpaceClass.isThin(spaceClass)

@@ -43,6 +43,8 @@ public final class PoolTable extends RowTable {
         HAS_REFUSAL,
         /** Plans in a row with refusals and no progress. */
         FRUITLESS_PLANS,
+        /** Plans in a row in which thin data was uneven again, but not by much. */
+        UNEVEN_PLANS,
         /** The largest segment of a drain that found no destination since the last plan, nominal bytes. */
         UNPLACED_BYTES,
         /** Whether the last plan freed space for a drain. */

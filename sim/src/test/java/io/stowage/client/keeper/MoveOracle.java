@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 
 /** What could be moved, by brute force over the table. It shares no code with the engine. All segments have 1 MiB. */
 final class MoveOracle {
+    static final int HIGH_WATER_PERCENT = 90;
+
     private static final int LIMIT_PERCENT = 99;
-    private static final int HIGH_WATER_PERCENT = 90;
 
     /** A disk and its location; the domain is a rack or a zone. */
     record Site(Disk disk, int node, int domain) {
@@ -32,30 +33,38 @@ final class MoveOracle {
                 .collect(Collectors.groupingBy(Segment::chunk, Collectors.counting()));
     }
 
-    /**
-     * Whether all segments that are still readable fit on the disks that stay, in any arrangement. That is a flow from extents over nodes, one segment each, to disks;
-     * every cut is tried.
-     */
+    /** Whether all segments that are still readable fit on the disks that stay, in any arrangement. */
     boolean fitsWithout(final Set<Integer> leaving) {
+        return unplaced(extent -> live(extent).size(), leaving, false) == 0;
+    }
+
+    /** Whether fewer segments can be rebuilt once some disks are emptied than while these keep theirs. */
+    boolean displacesRebuilds(final Set<Integer> leaving) {
+        final ToIntFunction<Extent> width = extent -> extent.segments().size();
+        return unplaced(width, leaving, false) > unplaced(width, leaving, true);
+    }
+
+    /** What a maximal flow leaves over, from extents over nodes, one segment each, to disks; every cut is tried. */
+    private long unplaced(final ToIntFunction<Extent> segments, final Set<Integer> leaving, final boolean keepTheirs) {
         final Map<Integer, Long> extentsBySegments = store.table.extents().stream()
-                .collect(Collectors.groupingBy(extent -> live(extent).size(), Collectors.counting()));
+                .collect(Collectors.groupingBy(segments::applyAsInt, Collectors.counting()));
         final int nodes = sites.stream().mapToInt(Site::node).max().orElse(0);
+        long most = 0;
         for (int cut = 0; cut < 1 << nodes; cut++) {
-            long room = 0;
+            long over = 0;
             for (final Site site : sites) {
-                final boolean isOutside = (cut & 1 << (site.node - 1)) == 0;
-                room += isOutside && site.disk.isUp && !leaving.contains(site.disk.chunk)
-                        ? site.segments(LIMIT_PERCENT)
-                        : 0;
+                if ((cut & 1 << (site.node - 1)) == 0 && site.disk.isUp) {
+                    over -= !leaving.contains(site.disk.chunk)
+                            ? site.segments(LIMIT_PERCENT)
+                            : keepTheirs ? held(site) : 0;
+                }
             }
             for (final Map.Entry<Integer, Long> each : extentsBySegments.entrySet()) {
-                room -= Math.max(0, each.getKey() - Integer.bitCount(cut)) * each.getValue();
+                over += Math.max(0, each.getKey() - Integer.bitCount(cut)) * each.getValue();
             }
-            if (room < 0) {
-                return false;
-            }
+            most = Math.max(most, over);
         }
-        return true;
+        return most;
     }
 
     /** Segments of a disk that one of the others could take, without less spread and below high water. */

@@ -27,12 +27,15 @@ import org.junit.jupiter.api.Test;
 class MovesEndPropertyTest {
     private static final int FIRST_SEED = Integer.getInteger("tests.seed", 1);
     private static final int CLUSTERS =
-            Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 400 : 6);
+            Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 700 : 6);
 
     /** Balance leaves a chunk alone within so many points of its target, or within two segments. */
     private static final int START_POINTS = 5;
 
     private static final int GRAIN = 2;
+
+    /** After the end; longer than it takes to forget a move that failed. */
+    private static final int WATCHED_PERIODS = 80;
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -40,22 +43,18 @@ class MovesEndPropertyTest {
     void shouldEndEveryDrainThatIsCalledFeasibleAndRefuseNoneThatFits() {
         forEachCluster(false, this::drain);
 
-        assertThat(counts.getOrDefault("NOT_KNOWN", 0)).isLessThanOrEqualTo(3 + CLUSTERS / 8);
+        assertThat(counts.getOrDefault("NOT_KNOWN", 0)).isLessThanOrEqualTo(2 + CLUSTERS * 3 / 100);
+        assertThat(counts.getOrDefault("above the preview", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 50);
     }
 
     @Test
     void shouldEndBalanceAndEmptyFailingDisks() {
         forEachCluster(false, this::grow);
-
-        assertThat(counts).doesNotContainKey("started again");
     }
 
     @Test
     void shouldNotChaseThinFillThatVaries() {
         forEachCluster(true, this::grow);
-
-        // A run may end on a lucky measurement, with a chunk just inside the threshold.
-        assertThat(counts.getOrDefault("started again", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 16);
     }
 
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
@@ -74,8 +73,6 @@ class MovesEndPropertyTest {
         }
         System.out.println(CLUSTERS + " clusters from seed " + FIRST_SEED + ": " + counts);
         assertThat(failures.size()).as(() -> String.join("\n", failures)).isZero();
-        assertThat(counts.getOrDefault("copies back", 0))
-                .isLessThanOrEqualTo(2 + counts.getOrDefault("copies", 0) / 1_000);
     }
 
     private void drain(final RandomCluster cluster, final Random random) {
@@ -92,9 +89,12 @@ class MovesEndPropertyTest {
                 store.queries().moves().drainShortfall(ids).getFirst().feasibility();
         final boolean fits = cluster.oracle().fitsWithout(Set.copyOf(ids));
         count(answer.name());
-        if (answer == Feasibility.NO) {
-            assertThat(fits).as("%s fit, though called infeasible", ids).isFalse();
+        if (answer == Feasibility.NO && !fits) {
             return;
+        } else if (answer == Feasibility.NO) {
+            assertThat(cluster.oracle().displacesRebuilds(Set.copyOf(ids)))
+                    .as("%s fit beside the rebuilds, though called infeasible", ids)
+                    .isTrue();
         }
 
         final int first = store.disks.copies.size();
@@ -103,20 +103,35 @@ class MovesEndPropertyTest {
 
         final MoveOracle after = cluster.oracle();
         final long left = set.stream().mapToLong(after::held).sum();
+        if (answer == Feasibility.NO) {
+            count("no, for rebuilds");
+            assertThat(left)
+                    .as("segments left on %s, whose drain was called infeasible", ids)
+                    .isPositive();
+            return;
+        }
         if (answer == Feasibility.NOT_KNOWN) {
             count("not known, " + (hasDead ? "dead node, " : "")
                     + (left == 0 ? "ended" : fits ? "fits and hung" : "does not fit"));
             return;
         }
         assertThat(left).as("segments left on %s", ids).isZero();
-        for (final Site site : cluster.sites) {
-            if (site.disk().isUp && !site.disk().reportsFailure) {
-                assertThat(after.fill(site, -GRAIN))
-                        .as("fill of chunk %d after a drain of %s, against the preview", site.disk().chunk, ids)
-                        .isLessThanOrEqualTo(preview.fullestAfterPpm() / 1e4 + START_POINTS);
-            }
+        final double fullest = cluster.sites.stream()
+                .filter(site -> site.disk().isUp && !site.disk().reportsFailure)
+                .mapToDouble(site -> after.fill(site, -GRAIN))
+                .max()
+                .orElse(0);
+        final double promised = preview.fullestAfterPpm() / 1e4;
+        if (fullest > promised + START_POINTS) {
+            // A known limit: near high water, for rebuilds and with mixed widths, siblings decide where a segment goes.
+            final boolean isMixed =
+                    cluster.kinds.stream().map(ExtentKind::segments).distinct().count() > 1;
+            assertThat(hasDead || isMixed || promised + START_POINTS > MoveOracle.HIGH_WATER_PERCENT)
+                    .as("a drain of %s fills a chunk to %.1f, against a preview of %.1f", ids, fullest, promised)
+                    .isTrue();
+            count("above the preview");
         }
-        assertFewReturned(cluster, first);
+        assertNoneReturned(cluster, first);
     }
 
     private void grow(final RandomCluster cluster, final Random random) {
@@ -148,12 +163,15 @@ class MovesEndPropertyTest {
         assertThat(state == BalanceState.EVEN || (state == BalanceState.BLOCKED && hasObstacle))
                 .as("ends %s", state)
                 .isTrue();
-        final long asked = cluster.store.askedForBalance;
-        cluster.copiesIn(20);
-        if (!hasObstacle && cluster.store.askedForBalance > asked) {
-            count("started again");
-        }
-        assertFewReturned(cluster, first);
+        final int ended = cluster.store.disks.copies.size();
+        cluster.copiesIn(WATCHED_PERIODS);
+        final List<Copy> copies = cluster.store.disks.copies;
+        assertThat(copies.subList(ended, copies.size()).stream()
+                        .filter(cluster::isForBalance)
+                        .count())
+                .as("copies for balance after its end")
+                .isZero();
+        assertNoneReturned(cluster, first);
     }
 
     /** The keeper tries a sample of a chunk's segments, and may miss a few. It does not move a segment twice in a run. */
@@ -184,24 +202,23 @@ class MovesEndPropertyTest {
         return dies;
     }
 
-    /** Not none: spread repair and a search may each undo a move that went by sums. */
-    private void assertFewReturned(final RandomCluster cluster, final int firstCopy) {
+    /** Nothing is done to the cluster after the first of these copies, so nothing can call for a return. */
+    private void assertNoneReturned(final RandomCluster cluster, final int firstCopy) {
         final List<Copy> copies = cluster.store.disks.copies;
         final Set<List<Long>> left = new HashSet<>();
-        int returned = 0;
         for (final Copy copy : copies.subList(firstCopy, copies.size())) {
             final long id = copy.extent().id();
             final long index = copy.index();
-            returned +=
-                    left.contains(List.of(id, index, (long) copy.destination().id())) ? 1 : 0;
+            assertThat(left.contains(
+                            List.of(id, index, (long) copy.destination().id())))
+                    .as(
+                            "a segment of extent %d returns to chunk %d",
+                            id, copy.destination().id())
+                    .isFalse();
             left.add(List.of(
                     id, index, (long) copy.extent().segments().get(copy.index()).chunk()));
         }
         counts.merge("copies", copies.size() - firstCopy, Integer::sum);
-        counts.merge("copies back", returned, Integer::sum);
-        assertThat(returned)
-                .as("of %d segments, moved back", copies.size() - firstCopy)
-                .isLessThanOrEqualTo(2 + (copies.size() - firstCopy) / 20);
     }
 
     private void count(final String what) {

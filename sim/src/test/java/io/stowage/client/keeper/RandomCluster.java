@@ -8,6 +8,7 @@ import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -132,21 +133,30 @@ final class RandomCluster implements AutoCloseable {
         for (int period = 0, quiet = 0; quiet < STALLED_PERIODS; period++) {
             assertThat(period).as("periods until the moves end").isLessThan(MOST_PERIODS);
             quiet = copiesIn(1) == 0 ? quiet + 1 : 0;
-            if (quiet >= QUIET_PERIODS
-                    && balance().state() == BalanceState.EVEN
-                    && (isThin || !hasDataOnFailingDisk())) {
+            if (quiet >= QUIET_PERIODS && balance().state() == BalanceState.EVEN && !hasDataOnFailingDisk()) {
                 return;
             }
         }
     }
 
-    /**
-     * A move that was granted and given back counts as under way for minutes, and hides its segment so long. Thin clusters are not watched that long: near high water
-     * their moves may go on, see {@code docs/reference/limits.md}.
-     */
     private boolean hasDataOnFailingDisk() {
         return sites.stream()
                 .anyMatch(site -> site.disk().isUp && site.disk().reportsFailure && oracle().held(site) > 0);
+    }
+
+    /** Whether a copy neither empties a failing disk nor improves the spread. A thin fill that varies may make space for those at any time. */
+    boolean isForBalance(final Copy copy) {
+        final Site from = sites.get(copy.extent().segments().get(copy.index()).chunk() - 1);
+        final Site to = sites.get(copy.destination().id() - 1);
+        final List<Integer> domainsOfSiblings = copy.extent().segments().stream()
+                .map(segment -> sites.get(segment.chunk() - 1))
+                .filter(site -> site.disk().isUp && !site.equals(from))
+                .map(Site::domain)
+                .toList();
+        return from.disk().isUp
+                && !from.disk().reportsFailure
+                && Collections.frequency(domainsOfSiblings, to.domain())
+                        >= Collections.frequency(domainsOfSiblings, from.domain());
     }
 
     /** By so much a measured fill may be off. */

@@ -1,0 +1,89 @@
+package io.stowage.engine.balance;
+
+import io.stowage.engine.spread.SpreadReports;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Tables;
+
+/**
+ * How much data has to be outside any r places, where a place holds one segment of an extent: w - r segments of each extent of width w.
+ *
+ * <p>Reports name the widths in use, but not their shares. Where segments are thick and of one size, the number of extents in the spread reports gives the mean width.
+ * That is exact for two widths, and bounds the result for more.
+ */
+final class WidthMix {
+    private final ChunkTable chunks;
+    private final ChunkLoads loads;
+    private final SpreadReports reports;
+    private long widths;
+
+    /** Of one segment of each extent; 0: not known. */
+    private long layerBytes;
+
+    WidthMix(final Tables tables) {
+        chunks = tables.chunks;
+        loads = tables.loads;
+        reports = new SpreadReports(tables);
+    }
+
+    void measure(final BalanceTargets targets, final long nowMs) {
+        widths = targets.widths() == 0 ? 2 : targets.widths();
+        layerBytes = targets.hasThinData() || targets.widths() == 0
+                ? 0
+                : reports.extents(targets.pool(), targets.tier(), nowMs) * commonSegmentBytes(targets);
+    }
+
+    /** 0 unless the mean is the same on every chunk. Its count of segments may include copies that run. */
+    private long commonSegmentBytes(final BalanceTargets targets) {
+        final int tier = targets.tier();
+        long bytes = 0;
+        for (int position = targets.start(); position < targets.end(); position++) {
+            final int chunk = targets.chunk(position);
+            bytes = Math.max(bytes, loads.reported(chunk, tier) / Math.max(1, chunks.segments(chunk, tier)));
+        }
+        for (int position = targets.start(); bytes > 0 && position < targets.end(); position++) {
+            final int chunk = targets.chunk(position);
+            final long reported = loads.reported(chunk, tier);
+            if (reported % bytes != 0
+                    || chunks.segments(chunk, tier) > (reported + loads.arriving(chunk, tier)) / bytes) {
+                return 0;
+            }
+        }
+        return bytes;
+    }
+
+    boolean isKnown() {
+        return layerBytes > 0;
+    }
+
+    int narrowest() {
+        return Math.max(1, Long.numberOfTrailingZeros(widths));
+    }
+
+    int widest() {
+        return Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
+    }
+
+    /** The upper bound: all extents are of the narrowest or the widest width. */
+    long mostOutside(final int places, final long totalBytes) {
+        return isKnown() && totalBytes < layerBytes * widest()
+                ? (long) Math.ceil(outside(places, totalBytes, narrowest(), widest()))
+                : Math.ceilDiv(totalBytes, widest()) * (widest() - places);
+    }
+
+    /** The lower bound, if the mix {@link #isKnown}: all extents are of the two widths next to the mean. */
+    long leastOutside(final int places, final long totalBytes) {
+        final long upToMean = widths & ((2L << Math.min(widest(), totalBytes / layerBytes)) - 1);
+        final long beyond = widths & ~upToMean;
+        if (upToMean == 0 || beyond == 0) {
+            return Math.max(0, Math.min(totalBytes, layerBytes * widest()) - places * layerBytes);
+        }
+        final int below = Long.SIZE - 1 - Long.numberOfLeadingZeros(upToMean);
+        return (long) outside(places, totalBytes, below, Long.numberOfTrailingZeros(beyond));
+    }
+
+    private double outside(final int places, final long totalBytes, final int narrow, final int wide) {
+        final double wideBytes = (double) Math.max(0, totalBytes - layerBytes * narrow) / Math.max(1, wide - narrow);
+        return wideBytes * Math.max(0, wide - places) + (layerBytes - wideBytes) * Math.max(0, narrow - places);
+    }
+}
