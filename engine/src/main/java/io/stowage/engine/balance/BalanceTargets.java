@@ -244,7 +244,7 @@ public final class BalanceTargets {
             double largest = 0;
             for (int from = start; from < end; from = order.end(from, at)) {
                 final double full = unbound(from, order.end(from, at), highestLevel);
-                domains += full > 0 ? 1 : 0;
+                domains += full > 0 && mayHoldSegments(from, order.end(from, at)) ? 1 : 0;
                 largest = Math.max(largest, full);
             }
             binds[at] = widthSet >>> 2 != 0 && domains > 1;
@@ -261,6 +261,15 @@ public final class BalanceTargets {
                 binds[at] = least[at] > 0 || largest > most[at];
             }
         }
+    }
+
+    /** An emptied disk may still measure a few thin bytes. They must not make its node count as a domain. */
+    private boolean mayHoldSegments(final int from, final int to) {
+        boolean may = cluster.level() < RulesLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
+        for (int position = from; !may && position < to; position++) {
+            may = targets[position] > 0 && chunkLoads.reported(chunk(position), tier) > 0;
+        }
+        return may;
     }
 
     /** What an interval holds at a level of fill, within the bounds of its domains of a level of the topology and below. */

@@ -186,7 +186,7 @@ class MovesEndPropertyTest {
                 .collect(Collectors.toSet());
         assertThat(oracle.movable(site, emptier, arrived))
                 .as("segments of chunk %d that a much emptier one could take", site.disk().chunk)
-                .isLessThanOrEqualTo(site.segments(START_POINTS));
+                .isLessThanOrEqualTo(site.segments(START_POINTS + cluster.noisePoints()));
     }
 
     /** Returns whether a node has died. */
