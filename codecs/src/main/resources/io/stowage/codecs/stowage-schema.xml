@@ -106,7 +106,7 @@
       <validValue name="MIGRATE" description="Balance, evacuation, topology or locality repair">1</validValue>
     </enum>
     <enum name="Feasibility" encodingType="uint8" sinceVersion="4" description="Whether a drain can end">
-      <validValue name="NO" description="The data does not fit, wherever its segments are">0</validValue>
+      <validValue name="NO" description="The data does not fit, wherever its segments are, or needs space that rebuilds take first">0</validValue>
       <validValue name="YES" description="It ends, wherever its segments are">1</validValue>
       <validValue name="NOT_KNOWN" description="That depends on where the segments are, which the server does not know">2</validValue>
     </enum>
