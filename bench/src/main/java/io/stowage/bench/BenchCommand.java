@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code bench}: the parent of the benchmarks. */
 @Command(
         name = "bench",
-        description = "Measures, and each measurement has its floor in the same run.",
+        description = "Run benchmarks. Each one measures its baseline in the same run.",
         subcommands = {
             PeersCommand.class,
             MicroCommand.class,

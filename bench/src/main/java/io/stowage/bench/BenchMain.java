@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         name = "stowage",
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
-        version = "stowage bench, of a checkout",
+        version = "Benchmarks; available in a source checkout only.",
         subcommands = BenchCommand.class)
 public final class BenchMain implements Runnable {
     private static final int FAILED = 1;

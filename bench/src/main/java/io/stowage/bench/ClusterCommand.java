@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cluster",
         description =
-                "Members on loopback against an echo on Aeron Cluster, in turns; then the time without service when leaders are killed, and while the members save their state.")
+                "Compare a cluster on loopback with an Aeron Cluster echo service, then measure downtime during failover and snapshots.")
 final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
     private static final int SECONDS = 40;
     private static final int ROUNDS = 10;
@@ -33,7 +33,7 @@ final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
 
     @Option(
             names = "--quick",
-            description = "Four seconds at 20 chunks, no kills: shows that everything runs, the times mean nothing.")
+            description = "Smoke test: four seconds, 20 chunks, no failovers. Timings are not meaningful.")
     private boolean quick;
 
     @Option(
@@ -47,10 +47,10 @@ final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
 
     @Option(
             names = "--rounds",
-            description = "Rounds in which both take turns; a turn is a second at most (default: 10).")
+            description = "Alternating rounds; each system runs for at most a second per round (default: 10).")
     private @Nullable Integer rounds;
 
-    @Option(names = "--warm-up-rounds", description = "Rounds before that (default: 5).")
+    @Option(names = "--warm-up-rounds", description = "Warm-up rounds (default: 5).")
     private @Nullable Integer warmUpRounds;
 
     @Option(
@@ -65,18 +65,19 @@ final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
     @Option(
             names = "--sync",
             defaultValue = "process",
-            description =
-                    "What an acknowledged command survives, in both systems: process, or batch (default: ${DEFAULT-VALUE}).")
+            description = "Durability level of both systems: process or batch (default: ${DEFAULT-VALUE}).")
     private String sync = "process";
 
-    @Option(names = "--no-journal", description = "Without the journals that members write beside the cluster's log.")
+    @Option(
+            names = "--no-journal",
+            description = "Disable the journal that each member writes in addition to the replicated log.")
     private boolean noJournal;
 
     @Option(
             names = "--idle",
             defaultValue = "backoff",
             description =
-                    "What all threads do when there is nothing to do: backoff, yield, spin, none, sleep (default: ${DEFAULT-VALUE}).")
+                    "Idle strategy of all threads: backoff, yield, spin, none, sleep (default: ${DEFAULT-VALUE}).")
     private String idle = "backoff";
 
     @Option(names = "--kills", description = "Leaders of each cluster to kill (default: 3).")
@@ -90,12 +91,12 @@ final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
 
     @Option(
             names = "--member-option",
-            description = "A further option of the members' JVMs, as for a profiler; may be repeated.")
+            description = "Additional JVM option for the members, such as a profiler agent. Repeatable.")
     private List<String> memberOptions = new ArrayList<>();
 
     @Option(
             names = "--directory",
-            description = "Folder for logs and journals, which are deleted in the end (default: a temporary one).")
+            description = "Directory for logs and journals, which are deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

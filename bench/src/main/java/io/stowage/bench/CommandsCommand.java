@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "commands",
         description =
-                "How long whole commands take, in turns with 'java -version', beside a server with this machine's disks.")
+                "Measure the run time of CLI commands against a local server, with 'java -version' as the baseline.")
 final class CommandsCommand extends BenchmarkCommand<CommandsReport> {
 
     @Option(names = "--runs", defaultValue = "15", description = "Runs of each command (default: ${DEFAULT-VALUE}).")

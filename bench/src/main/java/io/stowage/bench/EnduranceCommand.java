@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "endurance",
         description =
-                "One engine under a long and varied load: memory must stay constant, no garbage be made, the view be true.")
+                "Run one engine under a long, varied load, and check for constant memory, no garbage and correct accounting.")
 final class EnduranceCommand extends BenchmarkCommand<EnduranceReport> {
     private static final int CHUNKS = 256;
     private static final int EMS = 64;
@@ -22,7 +22,7 @@ final class EnduranceCommand extends BenchmarkCommand<EnduranceReport> {
             description = "Commands to apply (default: ${DEFAULT-VALUE}).")
     private long commands;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Of all that varies (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", description = "Random seed (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description =
-                "Connects real chunk clients, which speak in datagrams, by name and with secrets to a server at its defaults: how soon all are healthy, what they cost it while they are quiet,"
-                        + " and how soon all are served again after kill -9.")
+                "Connect authenticated datagram chunk clients to a server with default settings. Measures the time until"
+                        + " all are healthy, their idle cost, and the reconnect time after kill -9.")
 final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_MANAGERS = 10;
@@ -22,9 +22,7 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     /** Longer than the pause between two keepalives. */
     private static final int QUICK_SECONDS = 3;
 
-    @Option(
-            names = "--quick",
-            description = "100 daemons and 10 extent managers for a moment: shows that everything runs.")
+    @Option(names = "--quick", description = "Smoke test: 100 daemons and 10 extent managers.")
     private boolean quick;
 
     @Option(names = "--chunks", defaultValue = "10000", description = "Daemons (default: ${DEFAULT-VALUE}).")
@@ -33,30 +31,28 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     @Option(
             names = "--ems",
             defaultValue = "0",
-            description = "Extent managers beside them, each with a session over Aeron (default: ${DEFAULT-VALUE}).")
+            description = "Extent managers, each with an Aeron session (default: ${DEFAULT-VALUE}).")
     private int managers;
 
-    @Option(
-            names = "--cluster",
-            description = "They speak to a cluster of three members on this machine, of which the leader is killed.")
+    @Option(names = "--cluster", description = "Connect to a local three-member cluster, and kill its leader.")
     private boolean isCluster;
 
     @Option(
             names = "--seconds",
             defaultValue = "30",
-            description = "For which they are watched (default: ${DEFAULT-VALUE}).")
+            description = "Duration of the observation (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--late-ms",
             defaultValue = "0",
             description =
-                    "The daemons' thread comes so much too late each time, as in a busy program (default: ${DEFAULT-VALUE}).")
+                    "Scheduling delay of the daemons' thread, to simulate a busy process (default: ${DEFAULT-VALUE}).")
     private int lateMs;
 
     @Option(
             names = "--directory",
-            description = "Folder for the server's data, which is deleted in the end (default: a temporary one).")
+            description = "Directory for the server's data, which is deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

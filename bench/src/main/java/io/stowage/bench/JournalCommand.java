@@ -13,13 +13,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "journal",
         description =
-                "Appending to the journal beside a copy into a mapped file and beside plain Chronicle Queue; group commit beside fdatasync.")
+                "Compare journal appends with a memory-mapped copy and plain Chronicle Queue, and group commit with fdatasync.")
 final class JournalCommand extends BenchmarkCommand<JournalReport> {
     private static final int ROUNDS = 9;
     private static final int COMMITS = 2000;
     private static final long ROUND_BYTES = 128L << 20;
 
-    @Option(names = "--quick", description = "One short round: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "One short round: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(
@@ -31,7 +31,7 @@ final class JournalCommand extends BenchmarkCommand<JournalReport> {
     @Option(
             names = "--directory",
             description =
-                    "Folder for the files, which are deleted in the end; name one on the disk that matters (default: a temporary one).")
+                    "Directory on the disk to measure; the files are deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

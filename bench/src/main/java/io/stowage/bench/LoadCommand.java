@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code bench load}: a server over Aeron IPC with its journal on, against an echo of the same bytes. */
-@Command(
-        name = "load",
-        description = "A server over Aeron IPC with its journal on, against an echo of the same bytes, in turns.")
+@Command(name = "load", description = "Compare a journaling server over Aeron IPC with an echo of the same bytes.")
 final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int SECONDS = 30;
     private static final int PEERS_SECONDS = 45;
@@ -34,25 +32,23 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int QUICK_CHUNKS = 100;
     private static final long QUICK_GARBAGE_COMMANDS = 10_000;
 
-    @Option(
-            names = "--quick",
-            description = "A second at 100 chunks: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "A second at 100 chunks: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(
             names = "--door",
             description =
-                    "Compare the ways to one server instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents a request.")
+                    "Compare transports instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents per request.")
     private boolean door;
 
     @Option(
             names = "--peers",
             description =
-                    "Compare with the HDFS NameNode and Ozone's SCM instead: extents placed and forced to the disk a second, for 1 and 8"
-                            + " clients, with 1 and 64 extents a request.")
+                    "Compare with the HDFS NameNode and Ozone's SCM instead: durable placements per second, for 1 and 8"
+                            + " clients, with 1 and 64 extents per request.")
     private boolean peers;
 
-    @Option(names = "--charts", paramLabel = "DIR", description = "With --peers: write a picture here, as SVG.")
+    @Option(names = "--charts", paramLabel = "DIR", description = "With --peers: write an SVG chart here.")
     private @Nullable Path charts;
 
     @Option(names = "--seconds", description = "Time of all measurements together (default: 30; with --peers 45).")
@@ -61,7 +57,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     @Option(names = "--chunks", description = "Size of the fleet (default: 1000).")
     private @Nullable Integer chunks;
 
-    @Option(names = "--rate", description = "Commands a second of the open loop (default: " + RATE + ").")
+    @Option(names = "--rate", description = "Commands per second of the open-loop load (default: " + RATE + ").")
     private @Nullable Integer rate;
 
     @Option(names = "--window", description = "Commands in flight of the pipelined load (default: " + WINDOW + ").")
@@ -77,18 +73,18 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     @Option(
             names = "--idle",
             description =
-                    "What both threads do when there is nothing to do: backoff, yield, spin, none (default: spin, with --quick"
-                            + " yield, with --door or --peers backoff). A round trip by yield comes in steps of that system call.")
+                    "Idle strategy of both threads: backoff, yield, spin, none (default: spin; yield with --quick; backoff"
+                            + " with --door or --peers). With yield, round trips are multiples of that system call's duration.")
     private @Nullable String idle;
 
     @Option(
             names = "--directory",
-            description = "Folder for the journal, which is deleted in the end (default: a temporary one).")
+            description = "Directory for the journal, which is deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Option(
             names = "--histograms",
-            description = "Folder for the latencies as .hgrm files and pictures (default: none are written).")
+            description = "Directory for the latencies as .hgrm files and pictures (default: none are written).")
     private @Nullable Path histograms;
 
     @Override

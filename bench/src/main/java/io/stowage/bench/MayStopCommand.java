@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 final class MayStopCommand extends BenchmarkCommand<MayStopReport> {
     private static final int CHECKS = 10;
 
-    @Option(names = "--quick", description = "A small table: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "A small table: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(names = "--chunks", defaultValue = "1000", description = "Size of the fleet (default: ${DEFAULT-VALUE}).")

@@ -16,7 +16,7 @@ final class MemoryCommand extends BenchmarkCommand<MemoryReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final long QUICK_COMMANDS = 4_000;
 
-    @Option(names = "--quick", description = "A short run at 100 chunks: shows that everything runs.")
+    @Option(names = "--quick", description = "A short run at 100 chunks: a smoke test.")
     private boolean quick;
 
     @Option(names = "--chunks", defaultValue = "10000", description = "Chunks (default: ${DEFAULT-VALUE}).")

@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
                 "The engine and the codecs under JMH, with the garbage of each operation. Fails where the hot path makes any.")
 final class MicroCommand extends BenchmarkCommand<MicroReport> {
 
-    @Option(
-            names = "--quick",
-            description = "A few short iterations: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "A few short iterations: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(names = "--chunks", split = ",", description = "Sizes of the fleet (default: 100,1000,10000).")

@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "network",
         description =
-                "Which nodes are isolated for a poor network, in networks of which it is known what is wrong, and what it costs.")
+                "Measure which nodes are isolated in simulated networks with known faults, and the cost of detection.")
 final class NetworkCommand extends BenchmarkCommand<NetworkReport> {
     private static final int NODES = 2_500;
     private static final int PERIODS = 400;
     private static final int FEWER = 10;
 
-    @Option(names = "--quick", description = "A small cluster for a short time: shows that everything runs.")
+    @Option(names = "--quick", description = "A small cluster for a short time: a smoke test.")
     private boolean quick;
 
     @Override

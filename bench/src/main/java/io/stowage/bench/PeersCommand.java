@@ -14,15 +14,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "peers",
         description =
-                "One table of Stowage beside HDFS, Ozone and Ceph: the time of a choice, extents placed and durable a"
-                        + " second, and the time to rebuild a rack.")
+                "Compare Stowage with HDFS, Ozone and Ceph: placement time, durable placements per second, and rack rebuild time.")
 final class PeersCommand extends BenchmarkCommand<HeadlineReport> {
-    @Option(names = "--quick", description = "Small clusters: shows that everything runs, the figures mean nothing.")
+    @Option(names = "--quick", description = "Small clusters: a smoke test; results are not meaningful.")
     private boolean quick;
 
     @Option(
             names = "--directory",
-            description = "Folder for the logs, which are deleted in the end (default: a temporary one).")
+            description = "Directory for the logs, which are deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

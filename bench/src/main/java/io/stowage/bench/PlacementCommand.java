@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code bench placement}: where segments go, beside the policies of other systems. */
 @Command(
         name = "placement",
-        description = "Time, garbage and evenness of placement decisions, beside those of Ozone, HDFS and CRUSH.")
+        description = "Compare the time, garbage and evenness of placement decisions with Ozone, HDFS and CRUSH.")
 final class PlacementCommand extends BenchmarkCommand<PlacementReport> {
     private static final int DECISIONS = 20_000;
     private static final int BATCHES = 5;
@@ -25,9 +25,7 @@ final class PlacementCommand extends BenchmarkCommand<PlacementReport> {
     private static final int CLUSTERS = 200;
     private static final int QUICK_CLUSTERS = 5;
 
-    @Option(
-            names = "--quick",
-            description = "Short batches, one turn: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "Short batches, one turn: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(
@@ -54,7 +52,7 @@ final class PlacementCommand extends BenchmarkCommand<PlacementReport> {
     @Option(
             names = "--rounds",
             defaultValue = "2",
-            description = "Turns of each policy on each cluster (default: ${DEFAULT-VALUE}).")
+            description = "Rounds per policy and cluster (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--no-peers", description = "Leave Ozone and HDFS out: nothing is built or fetched.")
@@ -63,10 +61,13 @@ final class PlacementCommand extends BenchmarkCommand<PlacementReport> {
     @Option(names = "--no-crush", description = "Leave CRUSH out.")
     private boolean noCrush;
 
-    @Option(names = "--seed", defaultValue = "5707", description = "Of the clusters (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            defaultValue = "5707",
+            description = "Random seed for the clusters (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    @Option(names = "--charts", paramLabel = "DIR", description = "Write pictures of the figures here, as SVG.")
+    @Option(names = "--charts", paramLabel = "DIR", description = "Write SVG charts here.")
     private @Nullable Path charts;
 
     @Option(names = "--cluster-files", paramLabel = "DIR", description = "Keep the cluster files here.")

@@ -10,16 +10,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebalance",
         description =
-                "Bytes that balance moves, beside the least possible and simpler rules; whether drains end when they say; what planning costs.")
+                "Compare the bytes that balance moves with the minimum and with simpler rules; measure drain estimates and planning cost.")
 final class RebalanceCommand extends BenchmarkCommand<RebalanceReport> {
 
-    @Option(names = "--quick", description = "Small clusters and few runs: shows that everything runs.")
+    @Option(names = "--quick", description = "Small clusters and few runs: a smoke test.")
     private boolean quick;
 
     @Option(
             names = "--seed",
             defaultValue = "1",
-            description = "Draws the clusters and the times of copies (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for the clusters and copy times (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Override

@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description =
-                "Time until all data is redundant again after chunks were lost, beside the shortest possible one and the rules of HDFS, Ozone and Ceph.")
+                "Compare the time to restore redundancy after chunk loss with the minimum and with HDFS, Ozone and Ceph.")
 final class RecoverCommand extends BenchmarkCommand<RecoverReport> {
 
-    @Option(names = "--quick", description = "Small clusters, one run of each: shows that everything runs.")
+    @Option(names = "--quick", description = "Small clusters, one run of each: a smoke test.")
     private boolean quick;
 
     @Option(
@@ -31,7 +31,7 @@ final class RecoverCommand extends BenchmarkCommand<RecoverReport> {
             description = "Extent managers among which the extents are divided (default: ${DEFAULT-VALUE}).")
     private int extentManagers;
 
-    @Option(names = "--charts", paramLabel = "DIR", description = "Write a picture of the figures here, as SVG.")
+    @Option(names = "--charts", paramLabel = "DIR", description = "Write an SVG chart here.")
     private @Nullable Path charts;
 
     @Override

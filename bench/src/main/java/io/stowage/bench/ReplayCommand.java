@@ -9,13 +9,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code bench replay}: replay of a journal beside reading it. */
-@Command(name = "replay", description = "Replay of a journal beside reading the same journal without applying it.")
+@Command(name = "replay", description = "Compare journal replay with only reading the journal.")
 final class ReplayCommand extends BenchmarkCommand<ReplayReport> {
     private static final int ROUNDS = 5;
     private static final int QUICK_COMMANDS = 2_000;
     private static final int QUICK_CHUNKS = 100;
 
-    @Option(names = "--quick", description = "One short round: shows that everything runs, the times mean nothing.")
+    @Option(names = "--quick", description = "One short round: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(names = "--chunks", defaultValue = "10000", description = "Size of the fleet (default: ${DEFAULT-VALUE}).")
@@ -29,7 +29,7 @@ final class ReplayCommand extends BenchmarkCommand<ReplayReport> {
 
     @Option(
             names = "--directory",
-            description = "Folder for the journals, which are deleted in the end (default: a temporary one).")
+            description = "Directory for the journals, which are deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

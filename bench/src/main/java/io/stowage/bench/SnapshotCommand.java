@@ -13,13 +13,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "snapshot",
         description =
-                "How long a server's loop stands still while a snapshot of 10,000 chunks x 64 extent managers is made"
-                        + " beside it, and without one.")
+                "Measure event loop stalls with and without a background snapshot of 10,000 chunks x 64 extent managers.")
 final class SnapshotCommand extends BenchmarkCommand<SnapshotReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_EXTENT_MANAGERS = 4;
 
-    @Option(names = "--quick", description = "One snapshot at 100 chunks: shows that everything runs.")
+    @Option(names = "--quick", description = "One snapshot at 100 chunks: a smoke test.")
     private boolean quick;
 
     @Option(names = "--chunks", defaultValue = "10000", description = "Chunks (default: ${DEFAULT-VALUE}).")
@@ -34,12 +33,13 @@ final class SnapshotCommand extends BenchmarkCommand<SnapshotReport> {
     @Option(
             names = "--rate",
             defaultValue = "10000",
-            description = "Commands a second meanwhile (default: ${DEFAULT-VALUE}).")
+            description = "Commands per second during the snapshot (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = "--directory",
-            description = "Folder for journal and snapshots, which is deleted in the end (default: a temporary one).")
+            description =
+                    "Directory for journal and snapshots, which is deleted afterwards (default: a temporary one).")
     private @Nullable Path directory;
 
     @Override

@@ -11,13 +11,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "space",
         description =
-                "Each change of the space accounting, and the view of it, at 100 and at 10,000 chunks x 64 extent managers.")
+                "Measure each update and query of the space accounting, at 100 and at 10,000 chunks x 64 extent managers.")
 final class SpaceCommand extends BenchmarkCommand<SpaceReport> {
 
     @Option(
             names = "--quick",
-            description =
-                    "One short iteration at 100 and 400 chunks: shows that everything runs, the times mean nothing.")
+            description = "One short iteration at 100 and 400 chunks: a smoke test; timings are not meaningful.")
     private boolean quick;
 
     @Option(

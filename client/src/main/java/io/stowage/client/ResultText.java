@@ -10,6 +10,7 @@ import java.util.Locale;
 public final class ResultText {
     private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
     private static final int UNIT_STEP = 1024;
+    private static final int MAX_SEGMENTS_PER_ROW = 1 << 28;
 
     private ResultText() {}
 
@@ -120,8 +121,13 @@ public final class ResultText {
                         + " s more; wait for it to end";
             case UNKNOWN_DOMAIN -> "there is no zone, rack or brick " + found + "; 'stowage topology show' lists them";
             case EMPTY -> "nothing was asked for; add an item";
+            // A small 'expected' need not be a limit: for an inconsistent report row it is the segment count.
             case BAD_SIZE ->
-                "the size or count " + found + " is out of range; it must be above 0 and at most " + expected;
+                expected >= MAX_SEGMENTS_PER_ROW
+                        ? "the size or count " + found + " is out of range; it must be above 0 and at most " + expected
+                        : "the size or count " + found + " is invalid (compared with " + expected
+                                + "); in a report row, segments and bytes must both be zero or both be positive, as must rxSegments"
+                                + " and rxBytes; a request needs at least one extent; a tier cannot use more than its total";
             case BAD_RESILIENCY ->
                 found > expected
                         ? "an extent of " + found + " segments, existing ones among them, is above the limit of "

@@ -38,6 +38,18 @@ class ResultTextTest {
     }
 
     @Test
+    void shouldNotPresentTheSegmentCountOfAReportRowAsALimit() {
+        // The engine returns the row's segments and bytes when only one of them, or of its rx pair, is zero.
+        for (final long[] row : new long[][] {{1, 0}, {0, 4096}, {1, 4096}, {0, 0}}) {
+            assertThat(ResultText.of(ResultCode.MALFORMED, Reason.BAD_SIZE, row[0], row[1]))
+                    .doesNotContain("at most")
+                    .contains("segments and bytes must both be zero or both be positive");
+        }
+        assertThat(ResultText.of(ResultCode.MALFORMED, Reason.BAD_SIZE, 1L << 48, -1))
+                .endsWith("at most " + (1L << 48));
+    }
+
+    @Test
     void shouldNameTheFigures() {
         assertThat(ResultText.of(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 9, 8))
                 .isEqualTo("incarnation 8 is older than the known 9; stop it, or start it with a higher one");

@@ -332,38 +332,38 @@
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
-      <validValue name="THIN_BLOCK_BYTES" description="Grain of thin consumption, bytes">2</validValue>
+      <validValue name="THIN_BLOCK_BYTES" description="Allocation granularity of thin segments, bytes">2</validValue>
       <validValue name="HEADROOM_NEW_PPM" description="Share of a chunk kept free of new data, parts per million">3</validValue>
       <validValue name="HEADROOM_PROTECT_PPM" description="Share kept free even of recover and temporary replicas, parts per million">4</validValue>
       <validValue name="THIN_WATERMARK_PPM" description="Share of a chunk that thin allocations may fill, parts per million">5</validValue>
       <validValue name="OVERSUBSCRIPTION_PPM" description="thinNominal + thick may reach this share of the capacity, parts per million">6</validValue>
       <validValue name="PRIORITIZED_SHARE_PPM" description="Share of the performance tier that PRIORITIZED data may take, parts per million">7</validValue>
       <validValue name="MIN_SPREAD" description="Hard separation of the segments of an extent: 0 CHUNK, 1 NODE">8</validValue>
-      <validValue name="CHUNK_SESSION_TIMEOUT_MS" description="Silence after which a chunk is DISCONNECTED, milliseconds">9</validValue>
-      <validValue name="RECOVER_DELAY_MS" description="Silence after which a chunk is LOST, milliseconds">10</validValue>
-      <validValue name="MASS_FAILURE_SHARE_PPM" description="Share of the chunks beyond which silence on more than one node counts as a network event, parts per million">11</validValue>
-      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="Chunks of one node at once beyond which silence counts as a power event; without effect from level 3 of the rules on">12</validValue>
+      <validValue name="CHUNK_SESSION_TIMEOUT_MS" description="Time without a keepalive after which a chunk is DISCONNECTED, milliseconds">9</validValue>
+      <validValue name="RECOVER_DELAY_MS" description="Time without a keepalive after which a chunk is LOST, milliseconds">10</validValue>
+      <validValue name="MASS_FAILURE_SHARE_PPM" description="Share of the chunks that must be exceeded for unresponsive chunks on several nodes to count as a network event, parts per million">11</validValue>
+      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="Unresponsive chunks on one node above which the failure counts as a power event; no effect from feature level 3 on">12</validValue>
       <validValue name="REPOSITION_LIMIT_PER_CHUNK" description="Running repositions per chunk">13</validValue>
       <validValue name="ELEVATE_LIMIT" description="Running elevates in the cluster">14</validValue>
-      <validValue name="TICK_GAP_MS" description="A gap between ticks beyond this is a pause of Stowage itself, milliseconds">15</validValue>
+      <validValue name="TICK_GAP_MS" description="A longer gap between ticks counts as a pause of Stowage itself, milliseconds">15</validValue>
       <validValue name="TOPOLOGY_STABLE_MS" description="The topology counts as stable when unchanged for this long, milliseconds">16</validValue>
       <validValue name="HIGH_WATER_PPM" description="Share of a chunk up to which it is filled while others are emptier, even at the cost of spread, parts per million">17</validValue>
-      <validValue name="LOCALITY_LOAD_PPM" description="Share of a chunk up to which it is taken because it is preferred, parts per million">18</validValue>
+      <validValue name="LOCALITY_LOAD_PPM" description="Usage up to which a preferred chunk is chosen, parts per million">18</validValue>
       <validValue name="THIN_AMPLE_PPM" description="Share of a tier in the pool up to which thin segments are placed by what is allocated alone, parts per million">19</validValue>
-      <validValue name="REBUILD_HEADROOM" description="Domain whose loss new data leaves room to rebuild: 0 none, 1 chunk, 2 node, 3 brick, 4 rack">20</validValue>
-      <validValue name="PLACEMENT_CHOICES" description="Candidates that are drawn for a segment">21</validValue>
+      <validValue name="REBUILD_HEADROOM" description="Failure domain for whose rebuild free space is reserved: 0 none, 1 chunk, 2 node, 3 brick, 4 rack">20</validValue>
+      <validValue name="PLACEMENT_CHOICES" description="Candidate chunks sampled per segment">21</validValue>
       <validValue name="MASS_FAILURE_HOLD_MS" description="How long a failure of many chunks at once keeps them from being LOST, milliseconds" sinceVersion="2">22</validValue>
       <validValue name="SINK_LIMIT_PER_CHUNK" description="Running sinks per lease owner" sinceVersion="2">23</validValue>
-      <validValue name="SUBHEALTH_SHARE_PPM" description="Share of the nodes that may be isolated for a poor network, parts per million; where more are poor, it is the network itself" sinceVersion="2">24</validValue>
-      <validValue name="REBUILD_HEADROOM_MAX_PPM" description="Share of a pool that new data leaves for a rebuild at most, parts per million; 0: a tenth where REBUILD_HEADROOM is a chunk, any share where it is more" sinceVersion="3">25</validValue>
-      <validValue name="EM_SESSION_TIMEOUT_MS" description="Silence after which an extent manager must stop its copies, sinks and elevates, milliseconds" sinceVersion="3">26</validValue>
-      <validValue name="COPY_DEADLINE_MS" description="The longest that a copy runs on once its extent manager is silent: so long after EM_SESSION_TIMEOUT_MS its slots come back, milliseconds" sinceVersion="3">27</validValue>
+      <validValue name="SUBHEALTH_SHARE_PPM" description="Share of the nodes that may be isolated for a degraded network, parts per million; if more are degraded, the network itself is considered faulty" sinceVersion="2">24</validValue>
+      <validValue name="REBUILD_HEADROOM_MAX_PPM" description="Maximum share of a pool reserved as rebuild headroom, parts per million; 0: a tenth if REBUILD_HEADROOM is CHUNK, uncapped for larger domains" sinceVersion="3">25</validValue>
+      <validValue name="EM_SESSION_TIMEOUT_MS" description="Time without contact after which an extent manager must stop its copies, sinks and elevates, milliseconds" sinceVersion="3">26</validValue>
+      <validValue name="COPY_DEADLINE_MS" description="Maximum time that a copy continues once its extent manager is unresponsive; its slots are released this long after EM_SESSION_TIMEOUT_MS, milliseconds" sinceVersion="3">27</validValue>
       <validValue name="MOVE_SLOTS_PER_CHUNK" sinceVersion="3" description="A move begins only where fewer repositions than this are running; 0: nothing is moved">28</validValue>
-      <validValue name="BALANCE_PERIOD_MS" sinceVersion="3" description="Time between two plans of what should leave each chunk, milliseconds">29</validValue>
+      <validValue name="BALANCE_PERIOD_MS" sinceVersion="3" description="Interval between balance plans, milliseconds">29</validValue>
       <validValue name="BALANCE_START_PPM" sinceVersion="3" description="Balance starts where a chunk is off its target by this share of its capacity, parts per million">30</validValue>
       <validValue name="BALANCE_END_PPM" sinceVersion="3" description="Balance ends when no chunk is off its target by more than this share of the target, parts per million">31</validValue>
-      <validValue name="MODE_STAY_MS" sinceVersion="3" description="The least time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
-      <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks that are emptied at once for their health score, and beyond which worn and hot disks keep their full score; at least one chunk, parts per million; 0: poor disks are only reported">33</validValue>
+      <validValue name="MODE_STAY_MS" sinceVersion="3" description="Minimum time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
+      <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks that are emptied at once for their health score, and beyond which worn and hot disks keep their full score; at least one chunk, parts per million; 0: degraded disks are only reported">33</validValue>
       <validValue name="BALANCE_WAITS_FOR_RECOVERY" sinceVersion="4" description="1: no segment is moved for balance in a pool while rebuilds can make progress there; 0: balance runs beside them">34</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">

@@ -72,11 +72,11 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
     /** Tells what ended a command beyond what it could catch: input that is deeper or larger than the machine allows. */
     int handle(final VirtualMachineError error) {
         if (error instanceof StackOverflowError) {
-            terminal.error("stowage: what was to be read is nested too deeply; look whether it is the right file");
+            terminal.error("stowage: the input is nested too deeply; check that it is the right file");
         } else if (error instanceof OutOfMemoryError) {
-            terminal.error("stowage: this needs more memory than the "
+            terminal.error("stowage: out of memory (the heap limit is "
                     + Text.bytes(Runtime.getRuntime().maxMemory())
-                    + " there are; ask for less, or set STOWAGE_OPTS=-Xmx4g");
+                    + "); request less, or set STOWAGE_OPTS=-Xmx4g");
         } else {
             throw error;
         }

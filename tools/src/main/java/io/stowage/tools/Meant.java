@@ -42,10 +42,10 @@ final class Meant {
             Map.entry("stowage node undrain", "try 'stowage node drain NODE --cancel'"),
             Map.entry(
                     "stowage alloc --size",
-                    "say how many extents with --count, and how large each is with --segment-size"),
+                    "set the number of extents with --count, and their size with --segment-size"),
             Map.entry(
                     "stowage alloc --capacity",
-                    "say how many extents with --count, and how large each is with --segment-size"));
+                    "set the number of extents with --count, and their size with --segment-size"));
 
     /** What others call it, and what it may be called here: the first that the command has. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(

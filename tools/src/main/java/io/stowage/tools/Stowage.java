@@ -40,7 +40,7 @@ public final class Stowage implements Runnable, Invocation {
             names = "--verbose",
             scope = ScopeType.INHERIT,
             order = 1_000,
-            description = "Show where an error comes from, and what the program logs.")
+            description = "Show stack traces and log output.")
     private boolean verbose;
 
     private final Map<String, String> overrides = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class Stowage implements Runnable, Invocation {
             order = 1_001,
             paramLabel = "KEY=VALUE",
             completionCandidates = KeyCandidates.class,
-            description = "Set a key of the configuration file, above file and environment.")
+            description = "Override a process setting from the configuration file or environment.")
     void override(final Map<String, String> more) {
         overrides.putAll(more);
     }
@@ -94,6 +94,10 @@ public final class Stowage implements Runnable, Invocation {
     }
 
     private static CommandLine ready(final CommandLine line, final Terminal terminal) {
+        // The parser warns about an unpaired quote in a list, although it splits the list correctly.
+        if (System.getProperty("picocli.trace") == null) {
+            CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
+        }
         OptionFigures.addTo(line);
         final Errors errors = new Errors(terminal);
         return line.setOut(terminal.out())
@@ -125,7 +129,7 @@ public final class Stowage implements Runnable, Invocation {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "which command? The first one on a new machine is 'stowage up'");
+                spec.commandLine(), "a command is required; on a new machine, start with 'stowage up'");
     }
 
     /** Prints a completion script for bash and zsh. */

@@ -209,7 +209,7 @@ class ClusterCommandsTest {
                                 .json(),
                         "key"))
                 .containsExactly("BALANCE_PERIOD_MS");
-        assertThat(server.run("chunk", "list", "--state", "LOST").text()).isEqualTo("none of 3 is like that\n");
+        assertThat(server.run("chunk", "list", "--state", "LOST").text()).isEqualTo("none of 3 matches the filters\n");
         assertThat(server.run("pool", "list", "--rack", "r1").complaint(ExitCode.USAGE))
                 .isEqualTo("stowage: this list has no column 'RACK', but pool, name, chunks, state, used, usable, full,"
                         + " capacity, lost, kept, allocated (try 'stowage pool list --help')");
@@ -295,7 +295,7 @@ class ClusterCommandsTest {
                 .startsWith("server.endpoint, a key of the configuration file\n")
                 .contains("value     localhost:1 (command line)\n", "STOWAGE_SERVER_ENDPOINT in the environment");
         assertThat(server.run("config", "set", "server.endpoint", "x").complaint(ExitCode.USAGE))
-                .startsWith("stowage: 'server.endpoint' is a key of the configuration file");
+                .startsWith("stowage: 'server.endpoint' is a process setting");
         assertThat(server.run("config", "describe", "server.endpiont").complaint(ExitCode.USAGE))
                 .contains("the nearest one is server.endpoint");
     }
@@ -304,15 +304,15 @@ class ClusterCommandsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             HIGH_WATER_PPM           | 85     | is 0.0085 %      | '85' without a unit is 0.0085 %; write '85 %' if that is meant
             RECOVER_DELAY_MS         | 10 s   | is 10 s          | a chunk is LOST as soon as it is DISCONNECTED: RECOVER_DELAY_MS (10 s) is meant to be longer than CHUNK_SESSION_TIMEOUT_MS (15 s)
-            CHUNK_SESSION_TIMEOUT_MS | 5 s    | is 5 s           | a change of leader may take longer, and then all chunks count as silent; 10 s or more is safe
-            CHUNK_SESSION_TIMEOUT_MS | 2 s    | is 2 s           | chunks count as silent though all is well: by default 2 s pass between two keepalives, and a change of leader takes longer; 10 s or more is safe
-            EM_SESSION_TIMEOUT_MS    | 2 s    | is 2 s           | a change of leader may take longer, and then all extent managers stop their copies; 10 s or more is safe
+            CHUNK_SESSION_TIMEOUT_MS | 5 s    | is 5 s           | a failover may take longer, and then all chunks count as unresponsive; 10 s or more is safe
+            CHUNK_SESSION_TIMEOUT_MS | 2 s    | is 2 s           | chunks count as unresponsive even in a healthy cluster: by default 2 s pass between two keepalives, and a failover takes longer; 10 s or more is safe
+            EM_SESSION_TIMEOUT_MS    | 2 s    | is 2 s           | a failover may take longer, and then all extent managers stop their copies; 10 s or more is safe
             COPY_DEADLINE_MS         | 0 s    | is 0 s           | the slots of a dead extent manager go to others while its copies still run
             CHUNK_SESSION_TIMEOUT_MS | 1 h    | is 1 h 0 min     | a chunk is LOST as soon as it is DISCONNECTED: RECOVER_DELAY_MS (5 min 0 s) is meant to be longer than CHUNK_SESSION_TIMEOUT_MS (1 h 0 min)
             EXTENT_BYTES             | 256 MB | is 256,000,000 B | '256 MB' counts in steps of 1000 and is 244 MiB; write '256 MiB' if that is meant
-            REBUILD_HEADROOM_MAX_PPM | 0      | is AUTO          | 0 is AUTO, which leaves room; to leave none for rebuilds: stowage config set REBUILD_HEADROOM NONE
+            REBUILD_HEADROOM_MAX_PPM | 0      | is AUTO          | 0 means AUTO, which reserves rebuild headroom; to reserve none: stowage config set REBUILD_HEADROOM NONE
             REBUILD_HEADROOM_MAX_PPM | 90%    | is 90 %          | this is the share that new data leaves free, not the one that it fills; write '10 %' if that is meant
-            EXTENT_BYTES             | 1 TiB  | is 1 TiB         | no chunk has room for an extent of 1 TiB: the largest has 1 TiB
+            EXTENT_BYTES             | 1 TiB  | is 1 TiB         | no chunk is large enough for an extent of 1 TiB: the largest has 1 TiB
             """)
     void shouldTakeWhatCanHardlyBeMeantWithAWarning(
             final String key, final String value, final String answer, final String doubt) {

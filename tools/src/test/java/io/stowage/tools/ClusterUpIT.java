@@ -45,7 +45,7 @@ class ClusterUpIT {
                     .filteredOn(row -> row.get("role").stringValue().equals("LEADER"))
                     .hasSize(1);
             assertThat(Cli.run("cluster", "snapshot", "--dir", root).text())
-                    .isEqualToIgnoringNewLines("all members were told to save their state, and the leader has");
+                    .isEqualToIgnoringNewLines("snapshot requested on all members and completed on the leader");
 
             assertThat(Cli.run("status", "--dir", root).status())
                     .as("the folder that the members share leads to them")

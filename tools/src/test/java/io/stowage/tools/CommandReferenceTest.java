@@ -2,59 +2,104 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.tools.cli.ListOptions;
+import io.stowage.tools.cli.OutputOptions;
 import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.settings.DataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The command reference is what the program says of itself; {@code WRITE_REFERENCE=yes} in the environment writes it anew. */
+/** The command reference matches the help texts; {@code WRITE_REFERENCE=yes} in the environment regenerates it. */
 class CommandReferenceTest {
-    private static final Path REFERENCE = Path.of("..", "docs", "reference", "commands.md");
     private static final int WIDTH = 110;
-    private static final String START =
-            "<!-- What follows is what the program says of itself; a test compares the two. -->";
+
+    private final CommandLine root = Stowage.commandLine(new Terminal(
+            new PrintWriter(Writer.nullWriter()),
+            new PrintWriter(Writer.nullWriter()),
+            Reader.nullReader(),
+            false,
+            false,
+            false));
+    private final Map<String, List<String>> groups = new LinkedHashMap<>();
+    private final StringBuilder page = new StringBuilder();
 
     @Test
     void shouldDocumentEveryCommandAsTheProgramDoes() throws IOException {
-        // given
-        final CommandLine root = Stowage.commandLine(new Terminal(
-                new PrintWriter(Writer.nullWriter()),
-                new PrintWriter(Writer.nullWriter()),
-                Reader.nullReader(),
-                false,
-                false,
-                false));
         root.setUsageHelpWidth(WIDTH).setUsageHelpAutoWidth(false);
-        final StringBuilder reference = new StringBuilder(START).append('\n');
+        page.append("\n## Shared options\n\n")
+                .append(
+                        "Every command takes the global options. Each command below links to the other groups that it takes.\n");
+        appendGroup("Global", root.getCommandSpec());
+        appendGroup("Connection", CommandSpec.forAnnotatedObject(new ConnectOptions()));
+        appendGroup("Directory", CommandSpec.forAnnotatedObject(new DataDirectory()));
+        appendGroup("Output", CommandSpec.forAnnotatedObject(new OutputOptions()));
+        appendGroup("List", CommandSpec.forAnnotatedObject(new ListOptions()));
+        appendCommand(root);
 
-        // when
-        append(reference, root);
-
-        // then
-        final String file = Files.readString(REFERENCE);
-        final String introduction = file.substring(0, file.indexOf(START));
-        if (System.getenv("WRITE_REFERENCE") != null) {
-            Files.writeString(REFERENCE, introduction + reference);
-        }
-        assertThat(file.substring(introduction.length()))
-                .as(
-                        "docs/reference/commands.md is not what the program says; run this test with WRITE_REFERENCE=yes to write it anew, then look at the difference")
-                .isEqualTo(reference.toString());
+        assertThat(page)
+                .containsOnlyOnce("--tls-ca=")
+                .containsOnlyOnce("--where=")
+                .containsOnlyOnce("-V, --version");
+        GeneratedPage.assertUpToDate("commands.md", page);
     }
 
-    private static void append(final StringBuilder reference, final CommandLine command) {
-        reference
-                .append("\n## ")
-                .append(command.getCommandSpec().qualifiedName())
+    private void appendGroup(final String name, final CommandSpec spec) {
+        groups.put(
+                name,
+                spec.options().stream().map(CommandReferenceTest::identity).toList());
+        spec.usageMessage().width(WIDTH);
+        appendBlock(
+                "### " + name + " options",
+                new CommandLine.Help(spec, CommandLine.Help.defaultColorScheme(Ansi.OFF)).optionList());
+    }
+
+    /** A command refers to a group only if it has all of its options, with the same descriptions. */
+    private void appendCommand(final CommandLine command) {
+        final List<OptionSpec> own = new ArrayList<>(command.getCommandSpec().options());
+        final List<String> links = new ArrayList<>();
+        groups.forEach((name, options) -> {
+            if (own.stream().map(CommandReferenceTest::identity).toList().containsAll(options)) {
+                own.removeIf(option -> options.contains(identity(option)));
+                if (!name.equals("Global")) {
+                    final String lower = name.toLowerCase(Locale.ROOT);
+                    links.add("[" + lower + "](#" + lower + "-options)");
+                }
+            }
+        });
+        command.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                        help -> help.optionListExcludingGroups(own) + help.optionListGroupSections());
+        appendBlock("## " + command.getCommandSpec().qualifiedName(), command.getUsageMessage(Ansi.OFF));
+        if (!links.isEmpty()) {
+            page.append("\nShared options: ").append(String.join(", ", links)).append(".\n");
+        }
+        command.getSubcommands().values().forEach(this::appendCommand);
+    }
+
+    private void appendBlock(final String heading, final String text) {
+        page.append('\n')
+                .append(heading)
                 .append("\n\n```\n")
-                .append(command.getUsageMessage(Ansi.OFF).stripTrailing())
+                .append(text.stripTrailing())
                 .append("\n```\n");
-        command.getSubcommands().values().forEach(below -> append(reference, below));
+    }
+
+    private static String identity(final OptionSpec option) {
+        return String.join(" ", option.names()) + ' ' + String.join(" ", option.description());
     }
 }

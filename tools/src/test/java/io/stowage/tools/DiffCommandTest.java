@@ -98,7 +98,7 @@ class DiffCommandTest {
 
         assertThat(Cli.run("journal", "diff", directory.toString(), Long.toString(log.fromEnd(1)))
                         .text())
-                .endsWith("nothing changed but when chunks and extent managers were heard last\n");
+                .endsWith("nothing changed except the last contact times of chunks and extent managers\n");
     }
 
     @Test
@@ -156,6 +156,6 @@ class DiffCommandTest {
         assertThat(json.get("difference").stringValue()).isEqualTo("states");
         assertThat(json.get("entry").get("command").stringValue()).isEqualTo("RegisterNode");
         assertThat(json.get("entry").get("fields").stringValue()).contains("name=n3");
-        assertThat(compare(one, other).out()).contains("the journals are the same, but the states part at position");
+        assertThat(compare(one, other).out()).contains("the journals are the same, but the states diverge at position");
     }
 }

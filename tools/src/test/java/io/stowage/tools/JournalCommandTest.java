@@ -69,7 +69,7 @@ class JournalCommandTest {
 
         // then
         assertThat(verified.complaint(1))
-                .contains("no snapshot behind that can be loaded: no server can start from this")
+                .contains("no later snapshot can be loaded: no server can start from this")
                 .contains("restore older files or a snapshot from a backup");
     }
 

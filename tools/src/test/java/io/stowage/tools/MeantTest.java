@@ -31,7 +31,7 @@ class MeantTest {
             chunk ls                 | did you mean 'stowage chunk list'? (try 'stowage chunk --help')
             node rm 3                | did you mean 'stowage node remove'? (try 'stowage node --help')
             config get EXTENT_BYTES  | did you mean 'stowage config describe'? (try 'stowage config --help')
-            alloc --size 1G          | say how many extents with --count, and how large each is with --segment-size (try 'stowage alloc --help')
+            alloc --size 1G          | set the number of extents with --count, and their size with --segment-size (try 'stowage alloc --help')
             alloc --copies=2         | did you mean '--replicas'? (try 'stowage alloc --help')
             chunk list --sort-by x   | did you mean '--sort'? (try 'stowage chunk list --help')
             pool remove 3 --force    | did you mean '--yes'? (try 'stowage pool remove --help')

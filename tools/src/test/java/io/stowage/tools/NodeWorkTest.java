@@ -234,7 +234,7 @@ class NodeWorkTest {
         try (TestServer held = TestServer.launch(other, UpgradePolicy.HOLD).fill()) {
             for (final String command : List.of("rebalance status", "node drain n1", "node may-stop n1")) {
                 assertThat(held.run(command.split(" ")).complaint(ExitCode.FAILED))
-                        .contains("needs level 3 of the rules");
+                        .contains("needs feature level 3");
             }
             for (final String command :
                     List.of("node may-stop n1 --hold 5m", "node roll --by rack --dry-run", "node unlock")) {

@@ -145,7 +145,7 @@ class ReadingCommandsTest {
     @Test
     void shouldKnowOfNoMembersWhereItStandsAlone() {
         assertThat(server.run("cluster", "members", "--set", "0=10.0.0.9").complaint(ExitCode.FAILED))
-                .startsWith("stowage: the server stands alone and has no members; name the members of a cluster");
+                .startsWith("stowage: this is a standalone server, which has no members; connect to a cluster");
     }
 
     @Test
@@ -159,13 +159,14 @@ class ReadingCommandsTest {
     @Test
     void shouldNotLookForAnotherLeaderWhereTheServerStandsAlone() {
         assertThat(server.run("cluster", "transfer-leader").complaint(ExitCode.FAILED))
-                .startsWith("stowage: the server stands alone, so no other member can lead;");
+                .startsWith("stowage: this is a standalone server, so no other member can lead;");
     }
 
     @Test
     void shouldNotRemoveAnythingWithoutBeingTold() {
         assertThat(server.run("pool", "remove", "1").complaint(ExitCode.USAGE))
-                .isEqualTo("stowage: Remove pool 1? There is nobody to ask; add --yes to do it"
-                        + " (try 'stowage pool remove --help')");
+                .isEqualTo(
+                        "stowage: Remove pool 1? Cannot ask for confirmation without a terminal; add --yes to proceed"
+                                + " (try 'stowage pool remove --help')");
     }
 }

@@ -38,14 +38,14 @@ class ReplaceMemberCommandTest {
         Files.createDirectories(directory.resolve("archive"));
 
         assertThat(replace(2, directory))
-                .contains("exists already and is left as it is", "stop the member that uses it");
+                .contains("already exists and was not changed", "stop the member that uses it");
     }
 
     @Test
     void shouldSayWhereTheNameOfTheMemberHasToLead() {
         // An address for documentation, which no machine has.
         assertThat(replace(2, member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=192.0.2.1:21970")))
-                .contains("leads to 192.0.2.1, which is not this machine", "point the name to this machine");
+                .contains("resolves to 192.0.2.1, which is not this machine", "point the name to this machine");
     }
 
     @Test
@@ -68,7 +68,7 @@ class ReplaceMemberCommandTest {
                 member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=127.0.0.1:21970")
                         .toString());
 
-        assertThat(asked.complaint(ExitCode.USAGE)).contains("Is it stopped for good?", "add --yes");
+        assertThat(asked.complaint(ExitCode.USAGE)).contains("Is it stopped permanently?", "add --yes");
     }
 
     @Test

@@ -41,7 +41,7 @@ class RestoreTest {
             assertThat(health(server)).doesNotContain("STATE_RESTORED");
             assertThat(Cli.run("cluster", "backup", "--once", "--dir", backup.toString(), "--to", restored.toString())
                             .complaint(ExitCode.FAILED))
-                    .contains("stands alone", "cp -aL " + backup + ' ' + restored);
+                    .contains("standalone server", "cp -aL " + backup + ' ' + restored);
             assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("is in use: stop the server");
         }
         Files.writeString(backup.resolve("stowage.conf"), "server.endpoint = \"localhost:6001\"\n");
@@ -57,7 +57,7 @@ class RestoreTest {
                 .isEqualTo(SecretsFile.read(restored.resolve("secrets")).of(Role.CHUNK));
 
         assertThat(files(backup)).isEqualTo(before);
-        assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("exists already and is left as it is");
+        assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("already exists and was not changed");
         assertThat(Settings.load(restored.resolve("stowage.conf"), Map.of()).string(Key.SERVER_ENDPOINT))
                 .isEqualTo("localhost:6001");
         try (TestServer server = TestServer.launch(restored)) {

@@ -73,7 +73,7 @@ class ServeTest {
 
         assertThat(Cli.run("init", "--dir", directory.toString()).complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: " + directory.resolve("stowage.conf")
-                        + " exists already and is left as it is; choose another directory with --dir, or move it away");
+                        + " already exists and was not changed; choose another directory with --dir, or move it away");
     }
 
     /** As containers have it, unless they are told otherwise. */

@@ -147,7 +147,7 @@ class TlsCommandsTest {
         assertThat(run("status", "--connect", door, "--tls-ca", "missing.crt").complaint(ExitCode.FAILED))
                 .contains("there is no file missing.crt");
         assertThat(run("status", "--tls", "--connect", "cluster:0=a:5710").complaint(ExitCode.FAILED))
-                .contains("is not reached over TLS");
+                .contains("is not a TLS endpoint");
         assertThat(run("status", "--tls").complaint(ExitCode.FAILED)).contains("add --connect HOST:PORT");
         assertThat(metrics()).containsPattern("\nstowage_tls_refused_total [1-9]");
     }

@@ -88,7 +88,7 @@ class TransferLeaderTest {
         // then
         assertThat(refused.complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: member " + second
-                        + " goes on leading, CONFLICT: only 1 of the other members are heard of,"
+                        + " remains the leader, CONFLICT: only 1 of the other members are heard of,"
                         + " and electing another leader takes 2; start the others first");
         assertThat(leader()).isEqualTo(second);
         assertThat(page(first, "/"))

@@ -67,7 +67,7 @@ class UpIT {
                 }
             }
             server.terminate();
-            server.await("Stopped in order at position ");
+            server.await("Stopped cleanly at position ");
             server.awaitExit();
         }
     }

@@ -44,7 +44,7 @@ class UsageTest {
                     free                          | stowage: name either the chunks with --chunks, or a file with --from (try 'stowage free --help')
                     serve --port 70000            | stowage: --port must be between 0 and 65535, not 70000 (try 'stowage serve --help')
                     serve --seconds 0             | stowage: --seconds must be above 0, not 0.0 (try 'stowage serve --help')
-                    cluster members --generation 3   | stowage: --generation goes with --set N=HOST (try 'stowage cluster members --help')
+                    cluster members --generation 3   | stowage: --generation requires --set N=HOST (try 'stowage cluster members --help')
                     cluster transfer-leader --wait 0 | stowage: --wait must be above 0 seconds, not 0 (try 'stowage cluster transfer-leader --help')
                     status \u2013json            | stowage: '\u2013json' is not known here; did you mean '--json'? (try 'stowage status --help')
                     alloc --exclude 1;2           | stowage: Invalid value for option '--exclude' (CHUNK): '1;2' cannot be used: it is not a whole number; write several with commas, like 1,2 (try 'stowage alloc --help')
@@ -114,7 +114,7 @@ class UsageTest {
 
         assertThat(Cli.run("config", "show", "--effective", "--config", file.toString(), "--dir", scratch.toString())
                         .complaint(ExitCode.FAILED))
-                .isEqualTo("stowage: what was to be read is nested too deeply; look whether it is the right file");
+                .isEqualTo("stowage: the input is nested too deeply; check that it is the right file");
     }
 
     @Test
@@ -137,7 +137,7 @@ class UsageTest {
     @Test
     void shouldAskForACommand() {
         assertThat(Cli.run().complaint(ExitCode.USAGE))
-                .isEqualTo("stowage: which command? The first one on a new machine is 'stowage up'"
+                .isEqualTo("stowage: a command is required; on a new machine, start with 'stowage up'"
                         + " (try 'stowage --help')");
     }
 

@@ -271,7 +271,7 @@ class WhatIfCommandTest {
                                 "HEADROOM_NEW_PPM=90%")
                         .text())
                 .contains("what if   HEADROOM_NEW_PPM = 90 %, from the start")
-                .contains("part      at position")
+                .contains("diverges  at position")
                 .containsPattern("allocation items OK +1 +0")
                 .containsPattern("allocation items NO_SPACE +0 +1")
                 .contains("24 segments (6 GiB) of the history are nowhere in the other one");
@@ -290,6 +290,6 @@ class WhatIfCommandTest {
                 .contains("it must be between 0 % and 100 %");
         assertThat(Cli.run("journal", "what-if", history, "--set", "EXTENT_BYTES=1GiB")
                         .complaint(ExitCode.FAILED))
-                .contains("EXTENT_BYTES cannot be changed in a history");
+                .contains("EXTENT_BYTES cannot be changed in a replay");
     }
 }

@@ -25,156 +25,162 @@ public enum Key {
     SERVER_CLUSTER_ID(
             "server.cluster-id",
             text(""),
-            "UUID of the cluster. A data directory of another cluster is refused. Empty: that of the directory; a new directory"
-                    + " gets a new one."),
+            "UUID of the cluster. A data directory of another cluster is refused. Empty: use the directory's UUID, or"
+                    + " generate one for a new directory."),
     SERVER_SECRETS_FILE(
             "server.secrets-file",
             text(""),
-            "File with the secrets of the roles, readable by its owner only; relative to the data directory. Empty: 'secrets' there,"
-                    + " if it exists. Without secrets only clients on this machine are accepted."),
+            "File with the role secrets, readable only by its owner; relative to the data directory. Empty: 'secrets'"
+                    + " in that directory, if it exists. Without secrets, only local clients are accepted."),
     SERVER_ACCOUNTS_FILE(
             "server.accounts-file",
             text("/etc/passwd"),
-            "List of this machine's accounts. Where a server has no secrets and several people can log in, 'stowage health' warns."
-                    + " Empty: it does not."),
+            "File that lists this machine's user accounts. 'stowage health' warns if the server has no secrets and"
+                    + " several users can log in. Empty: no warning."),
     SERVER_ENDPOINT(
             "server.endpoint",
             text("localhost:" + Protocol.DEFAULT_PORT),
-            "Where the server listens for UDP, beside shared memory. Empty: shared memory only. Port 0: any that is free."),
+            "UDP listener, in addition to shared memory. Empty: shared memory only. Port 0: any free port."),
     SERVER_DATAGRAM_PORT(
             "server.datagram-port",
             text("next"),
-            "Port on which chunks speak in datagrams, on the host of endpoint: 'next' is the one after the endpoint's, 'none' leaves them their streams."
-                    + " Members of a cluster take them on the port behind their five, or not at all."),
+            "Port for chunk datagrams, on the endpoint's host. 'next': the endpoint's port + 1. 'none': chunks use"
+                    + " Aeron streams. Cluster members use their base port + 5, or none."),
     SERVER_IDLE(
             "server.idle",
             oneOf(IdleStrategyKind.BACKOFF),
-            "What the server's threads do when there is nothing to do: " + names(IdleStrategyKind.values()) + "."),
+            "Idle strategy of the server's threads: " + names(IdleStrategyKind.values()) + "."),
     SERVER_CPUS(
             "server.cpus",
             text(""),
-            "CPUs that the loop's thread may run on, as \"3\" or \"2-3,6\"; best one of its own (isolcpus). Empty: any."),
+            "CPU affinity of the event loop thread, as \"3\" or \"2-3,6\"; ideally a dedicated CPU (isolcpus). Empty: any CPU."),
     SERVER_LOCK_MEMORY(
             "server.lock-memory",
             truth(false),
-            "Whether the engine's tables are kept from being swapped out. Needs a memlock limit that allows it."),
+            "Whether to lock the engine's tables in memory to prevent swapping. Needs a sufficient memlock limit."),
     SERVER_TICK_INTERVAL(
             "server.tick-interval",
             millis(1_000),
             Range.positive("tickIntervalMs").inMillis(),
-            "Time between the entries by which the log keeps time."),
+            "Interval between the tick entries that advance time in the log."),
     SERVER_MAX_BATCH_COMMANDS(
             "server.max-batch-commands",
             count(1_024),
             Range.positive("maxBatchCommands"),
-            "Commands and queries that one turn of the loop takes at most."),
+            "Maximum commands and queries per event loop iteration."),
     SERVER_MAX_COMMAND_BYTES(
-            "server.max-command-bytes", smallSize(512 << 10), "Longest command; a longer one is refused as malformed."),
+            "server.max-command-bytes",
+            smallSize(512 << 10),
+            "Maximum command size; a larger command is refused as malformed."),
 
     UPGRADE_LEVEL(
             "upgrade.level",
             oneOf(UpgradePolicy.AUTO),
-            "What becomes of the level of the rules where an older version wrote the data: 'auto' raises it, 'hold' leaves it, so that the older"
-                    + " program can be started again. In a cluster it rises once no member holds it."),
+            "Feature level policy for data written by an older version. 'auto' raises the level; 'hold' keeps it, so"
+                    + " that you can roll back. A cluster raises it once no member holds it."),
 
     ADMIN_ENDPOINT(
             "admin.endpoint",
             text("localhost"),
-            "Where the console, metrics and readiness are served over HTTP: HOST or HOST:PORT. Without a port it is the number of the server's own, which TCP has"
-                    + " free. 'none': nowhere."),
+            "HTTP listener for the console, metrics and readiness: HOST or HOST:PORT. The TCP port defaults to the"
+                    + " server's UDP port number. 'none': disabled."),
     ADMIN_HOST_NAMES(
             "admin.host-names",
             text(""),
-            "Names by which browsers may ask for the console, such as a proxy's, with commas between. Addresses, localhost and the endpoint's host always may."),
+            "Additional host names under which browsers may request the console, such as a proxy's; comma-separated."
+                    + " IP addresses, localhost and the endpoint's host are always allowed."),
 
     TLS_ENDPOINT(
             "tls.endpoint",
             text(""),
-            "Where clients are served over TLS, in frames and in JSON: HOST or HOST:PORT (TCP; default "
-                    + Protocol.DEFAULT_TLS_PORT + "). 0.0.0.0: on all addresses. Empty: nowhere."),
+            "TLS listener for binary and JSON clients: HOST or HOST:PORT (TCP; default " + Protocol.DEFAULT_TLS_PORT
+                    + "). 0.0.0.0: all addresses. Empty: disabled."),
     TLS_CERTIFICATE(
             "tls.certificate",
             text("tls.crt"),
-            "PEM file with this server's certificate, and those up to its authority; relative to the data directory. Like the next two"
-                    + " it is read again when it changes."),
-    TLS_KEY("tls.key", text("tls.key"), "PEM file with the private key of that certificate, without a passphrase."),
+            "PEM file with the server's certificate chain; relative to the data directory. This file, tls.key and"
+                    + " tls.client-ca are reloaded when they change."),
+    TLS_KEY("tls.key", text("tls.key"), "PEM file with the server's private key, without a passphrase."),
     TLS_CLIENT_CA(
             "tls.client-ca",
             text(""),
-            "PEM file with the authorities whose certificates let clients in, in the role that their OU names. Empty: only secrets do."),
+            "PEM file with the CAs trusted for client certificates. A certificate's OU gives the client's role."
+                    + " Empty: clients authenticate with secrets only."),
     TLS_MAX_CONNECTIONS(
             "tls.max-connections",
             count(16_384),
             Range.positive("tls.max-connections"),
-            "Connections over TLS that may be open."),
+            "Maximum open TLS connections."),
 
     SESSION_TIMEOUT(
             "session.timeout",
             millis(10_000),
             Range.positive("sessionTimeoutNs"),
-            "Silence after which a session is closed."),
+            "Time without messages after which a session is closed."),
     SESSION_HANDSHAKE_TIMEOUT(
             "session.handshake-timeout",
             millis(5_000),
             Range.positive("handshakeTimeoutNs"),
             "Time that a client has to connect its response channel and to answer the challenge."),
-    SESSION_MAX_SESSIONS(
-            "session.max-sessions", count(4_096), Range.positive("maxSessions"), "Sessions that may be open."),
+    SESSION_MAX_SESSIONS("session.max-sessions", count(4_096), Range.positive("maxSessions"), "Maximum open sessions."),
     SESSION_REPLY_QUEUE_BYTES(
             "session.reply-queue-bytes",
             smallSize(1 << 20),
             Range.of(bytes -> bytes > 0 && bytes % 8 == 0, "replyQueueBytes must be a positive multiple of 8"),
-            "What may wait for a slow client before its session is closed."),
+            "Maximum queued replies for a slow client before its session is closed."),
     SESSION_RESPONSE_TERM_BYTES(
             "session.response-term-bytes",
             smallSize(4 << 20),
             Range.termLength("responseTermBufferLength"),
-            "Term length of response channels, a power of two; the longest reply is an eighth of it."),
+            "Aeron term length of response channels, a power of two. The maximum reply size is an eighth of it."),
     SESSION_CHUNK_RESPONSE_TERM_BYTES(
             "session.chunk-response-term-bytes",
             smallSize(64 << 10),
             Range.termLength("chunkResponseTermBufferLength"),
-            "The same for the channels of chunks, which are many and get short replies."),
+            "Aeron term length of the response channels of chunks, which are numerous and receive short replies."),
     SESSION_OPERATOR_MAY_ACT_FOR_OTHERS(
             "session.operator-may-act-for-others",
             truth(true),
-            "Whether an operator may send what extent managers and chunks send; 'stowage alloc' and 'scenario --connect' need it."),
+            "Whether an operator may send commands on behalf of extent managers and chunks; 'stowage alloc' and"
+                    + " 'scenario --connect' need it."),
 
     MEDIA_AERON_DIRECTORY(
             "media.aeron-directory",
             text(""),
-            "Directory of the media driver, best on a memory file system. Empty: one derived from the data directory."),
+            "Directory of the media driver, ideally on tmpfs. Empty: derived from the data directory."),
     MEDIA_EMBEDDED_DRIVER(
             "media.embedded-driver",
             truth(true),
-            "Whether the server brings its own media driver, or uses one that runs in aeron-directory."),
+            "Whether the server runs an embedded media driver. If false, it uses the driver running in aeron-directory."),
     MEDIA_THREADING(
             "media.threading",
             oneOf(ThreadingMode.SHARED),
-            "Threads of the embedded driver: " + names(ThreadingMode.values()) + "."),
+            "Threading mode of the embedded driver: " + names(ThreadingMode.values()) + "."),
     MEDIA_TERM_BYTES(
             "media.term-bytes",
             smallSize(4 << 20),
-            "Term length of clients' publications at the embedded driver, a power of two; the longest command is an eighth of it."),
+            "Aeron term length of client publications on the embedded driver, a power of two. The maximum command size is an eighth of it."),
     MEDIA_LIVENESS_TIMEOUT(
             "media.liveness-timeout",
             millis(10_000),
             Range.of(ns -> ns >= TimeUnit.SECONDS.toNanos(1), "livenessTimeoutNs must be at least a second"),
-            "Silence after which the driver and its clients take each other for dead."),
+            "Time without a heartbeat after which the media driver and its clients consider each other dead."),
 
     JOURNAL_SYNC(
             "journal.sync",
             oneOf(SyncLevel.PROCESS),
-            "What an acknowledged command survives: 'process' the death of the process, 'batch' a power loss too."),
+            "Durability of acknowledged commands: 'process' survives a process crash, 'batch' also survives a power loss."),
     JOURNAL_CYCLE_BYTES(
-            "journal.cycle-bytes", size(256L << 20), "Bytes of log after which another journal file begins."),
+            "journal.cycle-bytes", size(256L << 20), "Amount of log after which a new journal file starts."),
     JOURNAL_BLOCK_BYTES(
-            "journal.block-bytes", size(64L << 20), "How much of a journal file is mapped at a time, a power of two."),
-    JOURNAL_MAX_BATCH_BYTES("journal.max-batch-bytes", smallSize(1 << 20), "Longest batch that is written at once."),
+            "journal.block-bytes",
+            size(64L << 20),
+            "Size of each memory-mapped block of a journal file, a power of two."),
+    JOURNAL_MAX_BATCH_BYTES("journal.max-batch-bytes", smallSize(1 << 20), "Maximum size of one written batch."),
     JOURNAL_RESERVE_BYTES(
             "journal.reserve-bytes",
             size(64L << 20),
-            "How far ahead of the writer disk space is taken and brought into memory."),
+            "Disk space that is preallocated and paged in ahead of the writer."),
     JOURNAL_MIN_FREE_BYTES(
             "journal.min-free-bytes",
             size(256L << 20),
@@ -183,138 +189,140 @@ public enum Key {
     SNAPSHOT_INTERVAL_BYTES(
             "snapshot.interval-bytes",
             size(1L << 30),
-            "Bytes of log from one snapshot to the next; one more at each stop. 0: the server makes none, and starts from the"
-                    + " journal alone or from what 'stowage snapshot' made."),
-    SNAPSHOT_KEEP("snapshot.keep", count(3), "Newest snapshots that stay."),
+            "Amount of log between snapshots; one is also taken at shutdown. 0: no automatic snapshots; the server"
+                    + " starts from the journal, or from a snapshot taken with 'stowage snapshot'."),
+    SNAPSHOT_KEEP("snapshot.keep", count(3), "Number of snapshots to retain."),
     SNAPSHOT_JOURNAL_KEEP_BYTES(
             "snapshot.journal-keep-bytes",
             size(16L << 30),
-            "Bytes of log that stay although every snapshot that is kept covers them; the rest is removed, file by file."
-                    + " 'dump' reaches back as far as that, 'explain' and 'replay' as far as the oldest snapshot that is kept, or to the"
-                    + " beginning while it is there."),
+            "Amount of journal to retain even if all retained snapshots cover it; older files are deleted. 'dump' can"
+                    + " read all retained files. 'explain' and 'replay' reach back to the oldest retained snapshot, or to the"
+                    + " start if the journal is complete."),
     SNAPSHOT_JOURNAL_KEEP_TIME(
             "snapshot.journal-keep-time",
             millis(0),
-            "How far the log stays to reach back from its newest entry, as in 7d, also where journal-keep-bytes alone would let it go."
-                    + " 0s: its size alone decides."),
+            "Minimum period of journal to retain, measured from its newest entry, as in 7d; applies even beyond"
+                    + " journal-keep-bytes. 0s: retention by size only."),
 
-    LIMIT_NODES("limits.nodes", count(Limits.defaults().nodes()), "Nodes." + Limit.NOTE),
+    LIMIT_NODES("limits.nodes", count(Limits.defaults().nodes()), "Maximum nodes." + Limit.NOTE),
     LIMIT_DOMAINS(
-            "limits.domains", count(Limits.defaults().domains()), "Zones, racks and bricks together." + Limit.NOTE),
-    LIMIT_POOLS("limits.pools", count(Limits.defaults().pools()), "Storage pools." + Limit.NOTE),
-    LIMIT_CHUNKS("limits.chunks", count(Limits.defaults().chunks()), "Chunks." + Limit.NOTE),
+            "limits.domains",
+            count(Limits.defaults().domains()),
+            "Maximum zones, racks and bricks in total." + Limit.NOTE),
+    LIMIT_POOLS("limits.pools", count(Limits.defaults().pools()), "Maximum storage pools." + Limit.NOTE),
+    LIMIT_CHUNKS("limits.chunks", count(Limits.defaults().chunks()), "Maximum chunks." + Limit.NOTE),
     LIMIT_EXTENT_MANAGERS(
             "limits.extent-managers",
             count(Limits.defaults().extentManagers()),
-            "Extent managers. A server that stands alone has room for 1024 in a new directory unless this is told."
+            "Maximum extent managers. If this is not set, a standalone server with a new data directory allows 1024."
                     + Limit.NOTE),
     LIMIT_SPACE_ROWS(
             "limits.space-rows",
             count(Limits.defaults().spaceRows()),
-            "Rows of all reports: one for each extent manager, chunk and space class in use." + Limit.NOTE),
+            "Maximum rows of all space reports: one per extent manager, chunk and space class in use." + Limit.NOTE),
     LIMIT_STAGED_ROWS(
             "limits.staged-rows",
             count(Limits.defaults().stagedRows()),
-            "Rows of all reports that arrive at the same time." + Limit.NOTE),
+            "Maximum rows of all space reports being received at the same time." + Limit.NOTE),
     LIMIT_RESERVATION_ROWS(
             "limits.reservation-rows",
             count(Limits.defaults().reservationRows()),
-            "Rows of open reservations: one for each extent manager, space version, chunk and space class."
+            "Maximum rows of open reservations: one per extent manager, space version, chunk and space class."
                     + Limit.NOTE),
 
     CLUSTER_MEMBERS(
             "cluster.members",
             text(""),
-            "Members of the cluster, the same text on each of them and for clients, as in 0=host0:5710,1=host1:5710,2=host2:5710. A"
-                    + " member takes five UDP ports from the one that is named on. Empty: the server stands alone."),
+            "Members of the cluster, identical on all members and clients, as in"
+                    + " 0=host0:5710,1=host1:5710,2=host2:5710. Each member uses five consecutive UDP ports, starting at the"
+                    + " given one. Empty: standalone server."),
     CLUSTER_MEMBER(
             "cluster.member",
             text(""),
-            "Which of the members this data directory is: its number. Empty: 'stowage serve --member N' says it."),
+            "Member number of this data directory. Empty: given by 'stowage serve --member N'."),
     CLUSTER_NODE(
             "cluster.node",
             text(""),
-            "Node on which this member stands, its name or id as 'stowage node list' shows them: a leader lets another member lead"
-                    + " when its node enters maintenance. Empty: the node whose data IP is the address of this member."),
+            "Node that this member runs on, by name or id as in 'stowage node list'. A leader steps down when its"
+                    + " node enters maintenance. Empty: the node whose data IP is this member's address."),
     CLUSTER_HASH_INTERVAL_BYTES(
             "cluster.hash-interval-bytes",
             size(64L << 20),
             Range.of(bytes -> bytes == 0 || bytes >= 4_096, "hashIntervalBytes must be 0 or at least 4096"),
-            "Bytes of log after which the members compare their states; a member that differs from a majority stops. The same on all"
-                    + " members. 0: only when one of them begins to lead."),
+            "Amount of log between comparisons of the members' state hashes; a member that differs from the majority"
+                    + " stops. Must be equal on all members. 0: compare only when a new leader is elected."),
     CLUSTER_JOURNAL(
             "cluster.journal",
             truth(true),
-            "Whether a member writes what it applies into a journal of its own too, which 'stowage journal' and 'explain' read."),
+            "Whether a member also writes applied commands to a local journal, which 'stowage journal' and 'explain' read."),
     CLUSTER_ELECTION_TIMEOUT(
             "cluster.election-timeout",
             millis(2_000),
-            "Silence of the leader after which the others elect another one."),
-    CLUSTER_HEARTBEAT_INTERVAL("cluster.heartbeat-interval", millis(200), "Time between the leader's signs of life."),
+            "Time without a leader heartbeat after which the followers start an election."),
+    CLUSTER_HEARTBEAT_INTERVAL("cluster.heartbeat-interval", millis(200), "Interval between leader heartbeats."),
     CLUSTER_CANDIDATE_TIMEOUT(
             "cluster.candidate-timeout",
             millis(1_000),
-            "How long a member that would lead waits for those it does not hear of, and then for votes."),
+            "How long a candidate waits for unresponsive members, and then for votes."),
     CLUSTER_STARTUP_CANVASS_TIMEOUT(
             "cluster.startup-canvass-timeout",
             millis(60_000),
-            "How long members that start wait for all others before a majority of them goes on alone."),
+            "How long starting members wait for all others before a majority continues without them."),
     CLUSTER_LOG_TERM_BYTES(
             "cluster.log-term-bytes",
             smallSize(64 << 20),
             Range.termLength("termLength of the log"),
-            "Term length of the replicated log, a power of two; three are mapped. The longest command is an eighth of it."),
+            "Aeron term length of the replicated log, a power of two; three terms are mapped. The maximum command size is an eighth of it."),
     CLUSTER_LOG_SEGMENT_BYTES(
             "cluster.log-segment-bytes",
             smallSize(128 << 20),
-            "Length of the archive's files of the log, a power of two, at least a term."),
+            "Size of the log's archive files: a power of two, and at least one term."),
     CLUSTER_LOG_KEEP_BYTES(
             "cluster.log-keep-bytes",
             size(1L << 30),
             Range.of(bytes -> bytes >= 0, "keepBytes of the log must be 0 or more"),
-            "Bytes of the replicated log that stay although every snapshot that is kept (snapshot.keep) covers them; the rest is"
-                    + " removed, file by file. A member that was away while more came than that needs 'stowage cluster"
-                    + " replace-member'."),
+            "Amount of replicated log to retain even if all retained snapshots (snapshot.keep) cover it; older files"
+                    + " are deleted. A member that falls further behind needs 'stowage cluster replace-member'."),
 
     CLIENT_CONNECT(
             "client.connect",
             text(""),
-            "Server that the commands speak to: HOST:PORT, ipc, or the members of a cluster as in"
-                    + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT; tls:HOST:PORT,... for TLS. Empty: that of the data directory;"
-                    + " where none with a server is named, localhost."),
+            "Server that commands connect to: HOST:PORT, ipc, cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT for a"
+                    + " cluster, or tls:HOST:PORT,... for TLS. Empty: the data directory's server; if no directory with a"
+                    + " server is given, localhost."),
     CLIENT_TLS_CA(
             "client.tls-ca",
             text(""),
-            "PEM file with the authorities that may vouch for the server over TLS; relative to the data directory. Empty: 'ca.crt'"
-                    + " there, if it exists, else those that Java trusts."),
+            "PEM file with the CAs trusted for the server's certificate; relative to the data directory. Empty:"
+                    + " 'ca.crt' in that directory if it exists, else Java's trust store."),
     CLIENT_TLS_CERTIFICATE(
             "client.tls-certificate",
             text(""),
-            "PEM file with the certificate that is shown in place of a secret. Empty: none."),
+            "PEM file with the client certificate, used instead of a secret. Empty: none."),
     CLIENT_TLS_KEY(
             "client.tls-key",
             text(""),
-            "PEM file with the private key of that certificate. Empty: it is in the same file."),
+            "PEM file with the client's private key. Empty: the key is in the certificate file."),
 
     AGENT_DATA_IP(
             "agent.data-ip",
             text(""),
-            "Data IP of this node. Empty: the address of the default route, kept from the first start on."),
-    AGENT_NODE_NAME("agent.node-name", text(""), "Name of this node for people. Empty: the host name."),
-    AGENT_ZONE("agent.zone", text("zone-1"), "Zone in which this node stands."),
-    AGENT_RACK("agent.rack", text("rack-1"), "Rack in which this node stands."),
-    AGENT_BRICK("agent.brick", text(""), "Chassis in which this node stands. Empty: none."),
+            "Data IP of this node. Empty: the address of the default route at the first start."),
+    AGENT_NODE_NAME("agent.node-name", text(""), "Display name of this node. Empty: the host name."),
+    AGENT_ZONE("agent.zone", text("zone-1"), "Zone of this node."),
+    AGENT_RACK("agent.rack", text("rack-1"), "Rack of this node."),
+    AGENT_BRICK("agent.brick", text(""), "Chassis of this node. Empty: none."),
     AGENT_POOL("agent.pool", text(""), "Storage pool of this node's chunks. Empty: the default pool."),
-    AGENT_CHUNKS("agent.chunks", count(3), "Chunks on this node, where chunk-directories does not name them."),
+    AGENT_CHUNKS("agent.chunks", count(3), "Number of chunks on this node, if chunk-directories is empty."),
     AGENT_CHUNK_DIRECTORIES(
             "agent.chunk-directories",
             emptyList(),
-            "Directories of the chunks, one each. Empty: folders on this machine's real file systems."),
-    AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others follow."),
+            "One directory per chunk. Empty: directories on this machine's local file systems."),
+    AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others use consecutive ports."),
     AGENT_KEEP_ALIVE_INTERVAL(
             "agent.keep-alive-interval",
             millis(2_000),
-            "Time from one measurement and keepalive to the next; well below CHUNK_SESSION_TIMEOUT_MS of the cluster.");
+            "Interval between measurements and keepalives. Keep it well below the cluster's CHUNK_SESSION_TIMEOUT_MS.");
 
     private final String path;
     private final Default preset;
@@ -351,7 +359,7 @@ public enum Key {
     /** A holder, for constants of an enum cannot be used in its own constructor calls. */
     private static final class Limit {
         static final String NOTE =
-                " Memory is taken for it at start; a journal is replayed with the limits it was written with.";
+                " Memory is allocated at startup; a journal is replayed with the limits it was written with.";
 
         private Limit() {}
     }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "agent",
         description =
-                "Run a storage node's agent, until Ctrl-C: registers this machine and its chunks, and keeps them alive with what"
-                        + " it measures. SIGHUP makes it read its chunk directories again. Its log goes to standard error.")
+                "Run a storage node's agent until Ctrl-C. It registers this machine and its chunks, and sends keepalives"
+                        + " with their measurements. SIGHUP rescans the chunk directories. Logs to standard error.")
 public final class Agent implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -32,7 +32,7 @@ public final class Agent implements Runnable {
     @Mixin
     private AgentOptions options = new AgentOptions();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Stop by itself after so many seconds.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
     /** Made by picocli. */

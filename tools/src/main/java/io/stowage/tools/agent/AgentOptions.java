@@ -17,7 +17,7 @@ public final class AgentOptions {
     @Option(
             names = "--chunk-dir",
             paramLabel = "DIR",
-            description = "Directory of a chunk; repeat it for more. Default: folders on this machine's real disks.")
+            description = "Directory of a chunk. Repeatable. Default: directories on this machine's local disks.")
     private List<Path> chunkDirectories = List.of();
 
     @Option(names = "--first-port", paramLabel = "PORT", description = "Port of the first chunk. Default: 10201.")
@@ -26,19 +26,19 @@ public final class AgentOptions {
     @Option(
             names = "--data-ip",
             paramLabel = "IP",
-            description = "Data IP of this node. Default: the one it had, at first that of the default route.")
+            description = "Data IP of this node. Default: the previous one; on first start, that of the default route.")
     private @Nullable String dataIp;
 
     @Option(names = "--node-name", paramLabel = "NAME", description = "Name of this node. Default: the host name.")
     private @Nullable String nodeName;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Zone in which this node stands. Default: zone-1.")
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Zone of this node. Default: zone-1.")
     private @Nullable String zone;
 
-    @Option(names = "--rack", paramLabel = "RACK", description = "Rack in which this node stands. Default: rack-1.")
+    @Option(names = "--rack", paramLabel = "RACK", description = "Rack of this node. Default: rack-1.")
     private @Nullable String rack;
 
-    @Option(names = "--brick", paramLabel = "BRICK", description = "Chassis in which this node stands. Default: none.")
+    @Option(names = "--brick", paramLabel = "BRICK", description = "Chassis of this node. Default: none.")
     private @Nullable String brick;
 
     @Option(

@@ -30,11 +30,11 @@ import picocli.CommandLine.ParameterException;
 /** Reserves space for new extents by hand, on behalf of an extent manager. */
 @Command(
         name = "alloc",
-        description = "Reserve space for new extents, on behalf of an extent manager, and print where they go.",
+        description = "Reserve space for new extents on behalf of an extent manager, and print their placement.",
         footer = {
             "",
-            "A reservation stays until it is given back, or until the extent manager reports a table without it. Nothing reports for",
-            "extent manager 1000, the default: 'stowage free' gives back, 'stowage em remove 1000' forgets all of it."
+            "A reservation lasts until it is released or a space report covers it. Extent manager 1000 never reports:",
+            "release its space with 'stowage free', or all of it with 'stowage em remove 1000'."
         })
 public final class Alloc extends ClientCommand {
     private static final int SEGMENTS_PER_REQUEST = 16_384;
@@ -51,7 +51,7 @@ public final class Alloc extends ClientCommand {
     @Option(
             names = {"-n", "--count"},
             paramLabel = "N",
-            description = "How many extents, of at most " + Locations.MAX_SEGMENTS + " segments in all. Default: 1.")
+            description = "Number of extents, up to " + Locations.MAX_SEGMENTS + " segments in total. Default: 1.")
     private int count = 1;
 
     @Option(
@@ -66,10 +66,13 @@ public final class Alloc extends ClientCommand {
             description = "Storage pool, by name or id. Default: the default pool.")
     private Named pool = Named.NONE;
 
-    @Option(names = "--prefer", paramLabel = "CHUNK", description = "Chunk for the first segment, if its load allows.")
+    @Option(
+            names = "--prefer",
+            paramLabel = "CHUNK",
+            description = "Preferred chunk for the first segment, if its load allows.")
     private Named prefer = Named.NONE;
 
-    @Option(names = "--exclude", split = ",", paramLabel = "CHUNK", description = "Chunks not to be used.")
+    @Option(names = "--exclude", split = ",", paramLabel = "CHUNK", description = "Chunks to exclude.")
     private List<Named> exclude = List.of();
 
     @Option(
@@ -79,15 +82,13 @@ public final class Alloc extends ClientCommand {
             description = "Chunks that hold segments of the extent already.")
     private List<Named> existing = List.of();
 
-    @Option(
-            names = "--partial",
-            description = "Take what fits where not all fits. Without it all extents are reserved, or none.")
+    @Option(names = "--partial", description = "Reserve as many extents as fit. Default: all or none.")
     private boolean partial;
 
     @Mixin
     private EmOptions em = new EmOptions();
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     private int preferred;

@@ -17,7 +17,7 @@ public final class EmOptions {
     @Option(
             names = "--em",
             paramLabel = "ID",
-            description = "Extent manager to act for. Default: 1000, which is made known when first used.")
+            description = "Extent manager to act for. Default: 1000, which is registered on first use.")
     private int em = EM_DEFAULT;
 
     @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 /** Gives back reserved space by hand, on behalf of an extent manager. */
 @Command(
         name = "free",
-        description = "Give back reserved space, on behalf of an extent manager, and print what is left.",
+        description = "Release reserved space on behalf of an extent manager, and print what remains.",
         footer = {
             "",
             "  stowage alloc --thick --count 10 --json > locations.json",
@@ -32,13 +32,13 @@ public final class Free extends ClientCommand {
             names = "--chunks",
             split = ",",
             paramLabel = "CHUNK",
-            description = "Chunks that give back one segment each; name one twice for two.")
+            description = "Release one segment on each of these chunks; repeat a chunk to release more.")
     private List<Named> chunks = List.of();
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Give back all that 'stowage alloc --json' printed; - reads standard input.")
+            description = "Release everything in this output of 'stowage alloc --json'; - reads standard input.")
     private @Nullable String from;
 
     @Mixin
@@ -47,7 +47,7 @@ public final class Free extends ClientCommand {
     @Mixin
     private EmOptions em = new EmOptions();
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */

@@ -127,7 +127,7 @@ public final class CapabilityCommand extends Group {
     }
 
     /** Keeps one from being enabled. */
-    @Command(name = "hold", description = "Keep a capability from being enabled, even when all have it.")
+    @Command(name = "hold", description = "Prevent a capability from being enabled, even when all clients support it.")
     static final class Hold extends Change {
         @Override
         protected int run(final BlockingOperator operator) {
@@ -136,7 +136,7 @@ public final class CapabilityCommand extends Group {
     }
 
     /** Lets one be enabled. */
-    @Command(name = "release", description = "Let a capability be enabled as soon as all have it.")
+    @Command(name = "release", description = "Allow a capability to be enabled as soon as all clients support it.")
     static final class Release extends Change {
         @Override
         protected int run(final BlockingOperator operator) {

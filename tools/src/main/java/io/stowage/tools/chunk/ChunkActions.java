@@ -88,7 +88,7 @@ final class ChunkActions {
     }
 
     /** Makes a chunk known. */
-    @Command(name = "register", description = "Make a chunk known, and its node; the same again changes nothing.")
+    @Command(name = "register", description = "Register a chunk and its node. Idempotent.")
     static final class Register extends ActionCommand {
         @Parameters(paramLabel = "IP:PORT", description = "Data IP of its node, and its port there.")
         private String address = "";
@@ -106,7 +106,7 @@ final class ChunkActions {
                 names = "--id",
                 paramLabel = "ID",
                 description =
-                        "Id that it had, where the state has lost it or has it at another address, and the chunk does not tell it.")
+                        "Previous id of the chunk, if the cluster has lost it or has it at another address and the chunk does not report it.")
         private int had;
 
         private String ip = "";
@@ -165,7 +165,7 @@ final class ChunkActions {
     @Command(
             name = "replace",
             description =
-                    "Replace a disk: wait until its chunk is emptied, or rebuilt if it is silent or lost, and forget it.")
+                    "Replace a disk: wait until its chunk is drained (or rebuilt, if unresponsive or lost), then unregister it.")
     static final class Replace extends OneChunk {
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -196,25 +196,22 @@ final class ChunkActions {
     }
 
     /** Starts an evacuation. */
-    @Command(name = "remove", description = "Start the removal of a chunk: it gets nothing new, and is evacuated.")
+    @Command(name = "remove", description = "Start removing a chunk: it receives no new segments and is drained.")
     static final class Remove extends OneChunk {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
         @Option(
                 names = "--wait",
-                description = "Wait until it is emptied, or rebuilt if it is silent or lost, and forget it.")
+                description = "Wait until it is drained (or rebuilt, if unresponsive or lost), then unregister it.")
         private boolean waits;
 
-        @Option(
-                names = "--force",
-                description = "With --wait: start though the other chunks cannot take all that leaves.")
+        @Option(names = "--force", description = "With --wait: start even if the other chunks lack the free space.")
         private boolean force;
 
         @Option(
                 names = "--dry-run",
-                description =
-                        "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+                description = "Only show feasibility, cost and progress. Exits with 4 if removal is not possible.")
         private boolean dryRun;
 
         @Override
@@ -239,7 +236,7 @@ final class ChunkActions {
     }
 
     /** Back to use. */
-    @Command(name = "cancel-removal", description = "Take a chunk that is being removed back into use.")
+    @Command(name = "cancel-removal", description = "Cancel the removal of a chunk and return it to service.")
     static final class CancelRemoval extends OneChunk {
         @Override
         int act(final BlockingOperator operator) {
@@ -252,11 +249,9 @@ final class ChunkActions {
     }
 
     /** Forgets an empty chunk. */
-    @Command(
-            name = "complete-removal",
-            description = "Forget a chunk that is being removed and holds nothing any more.")
+    @Command(name = "complete-removal", description = "Unregister a chunk that is being removed and is empty.")
     static final class CompleteRemoval extends OneChunk {
-        @Option(names = "--remove-node", description = "Forget its node too, if this was its last chunk.")
+        @Option(names = "--remove-node", description = "Also unregister its node, if this was its last chunk.")
         private boolean removeNode;
 
         @Mixin
@@ -275,13 +270,13 @@ final class ChunkActions {
     }
 
     /** Sub-health by hand. */
-    @Command(name = "isolate", description = "Isolate a chunk by hand (it gets nothing new), or let it back in.")
+    @Command(name = "isolate", description = "Exclude a chunk from placement, or end its isolation.")
     static final class Isolate extends OneChunk {
         @Parameters(
                 index = "1",
                 paramLabel = "on|off",
                 completionCandidates = Candidates.Switch.class,
-                description = "Isolate, or let it back in.")
+                description = "Start or end the isolation.")
         private String switched = "";
 
         @Override
@@ -303,7 +298,7 @@ final class ChunkActions {
     }
 
     /** Lost by hand. */
-    @Command(name = "declare-lost", description = "Declare a silent chunk lost: its segments count as missing.")
+    @Command(name = "declare-lost", description = "Declare an unresponsive chunk lost: its segments count as missing.")
     static final class DeclareLost extends OneChunk {
         @Mixin
         private Confirmation confirmation = new Confirmation();

@@ -123,7 +123,7 @@ public final class ChunkLists {
     @Command(
             name = "list",
             description =
-                    "List all chunks, with their segments, how far each is from the mean fill of its pool, and a total.")
+                    "List all chunks with their segments, their deviation from the pool's mean usage, and a total.")
     static final class ListChunks extends ListCommand {
         @Mixin
         private ListOptions chosen = new ListOptions();
@@ -140,7 +140,7 @@ public final class ChunkLists {
     }
 
     /** Space by term. */
-    @Command(name = "space", description = "Show the space of all chunks, or of one, by term.")
+    @Command(name = "space", description = "Show the space breakdown of all chunks, or of one.")
     static final class Space extends TableCommand {
         @Parameters(arity = "0..1", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT; all if left out.")
         private Named chunk = Named.NONE;
@@ -152,7 +152,7 @@ public final class ChunkLists {
     }
 
     /** One chunk: state, space and what its removal would take. */
-    @Command(name = "show", description = "Show one chunk: state, space by term, what its removal would take.")
+    @Command(name = "show", description = "Show one chunk: state, space breakdown, and the cost of removing it.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
         private Named named = Named.NONE;
@@ -179,7 +179,7 @@ public final class ChunkLists {
     }
 
     /** Whom a node probes, and what came of it. */
-    @Command(name = "peers", description = "Show the nodes that the node of a chunk probes, and which paths are poor.")
+    @Command(name = "peers", description = "Show the nodes that a chunk's node probes, and which paths are degraded.")
     static final class Peers extends TableCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
         private Named named = Named.NONE;

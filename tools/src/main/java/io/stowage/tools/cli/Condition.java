@@ -32,7 +32,7 @@ record Condition(String column, String sign, String wanted) {
         final Matcher form = FORM.matcher(text);
         if (!form.matches() || form.group(3).isEmpty()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no condition; write it like STATE=LOST or 'FULL>80%'");
+                    "'" + text + "' is not a condition; write it like STATE=LOST or 'FULL>80%'");
         }
         return new Condition(form.group(1), form.group(2), form.group(3));
     }
@@ -57,7 +57,7 @@ record Condition(String column, String sign, String wanted) {
         }
         if (!in.isFigure()) {
             throw new IllegalArgumentException(
-                    "'" + in.title() + "' has words; write '" + in.title() + '=' + wanted + "'");
+                    "'" + in.title() + "' is a text column; write '" + in.title() + '=' + wanted + "'");
         }
         final long value = read(Quantity.COUNT);
         return row -> in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));

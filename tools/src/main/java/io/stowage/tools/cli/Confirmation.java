@@ -37,7 +37,9 @@ public final class Confirmation {
             }
         } catch (final Missing missing) {
             throw new ParameterException(
-                    spec.commandLine(), missing.getMessage() + " There is nobody to ask; add --yes to do it", missing);
+                    spec.commandLine(),
+                    missing.getMessage() + " Cannot ask for confirmation without a terminal; add --yes to proceed",
+                    missing);
         }
     }
 

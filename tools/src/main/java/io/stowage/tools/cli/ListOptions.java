@@ -42,14 +42,14 @@ public final class ListOptions {
     @Option(names = "--pool", paramLabel = "POOL", description = "Only rows of a pool: its name or id.")
     private @Nullable String pool;
 
-    @Option(names = "--full", paramLabel = "SHARE", description = "Only rows that are at least so full, as in 80%%.")
+    @Option(names = "--full", paramLabel = "SHARE", description = "Only rows that are at least this full, as in 80%%.")
     private @Nullable String full;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
             description =
-                    "Only rows with a value in a column, as in CHUNKS=0 or 'CAPACITY>2TiB'. Several must all hold.")
+                    "Only rows that match a condition, as in CHUNKS=0 or 'CAPACITY>2TiB'. Repeatable; all must match.")
     private List<String> where = new ArrayList<>();
 
     @Option(
@@ -57,7 +57,7 @@ public final class ListOptions {
             paramLabel = "COLUMN",
             preprocessor = Descending.class,
             completionCandidates = Candidates.Columns.class,
-            description = "Sort by a column; -COLUMN: the largest first.")
+            description = "Sort by a column; -COLUMN sorts in descending order.")
     private @Nullable String sort;
 
     @Option(names = "--limit", paramLabel = "N", description = "Only the first N rows.")
@@ -86,7 +86,7 @@ public final class ListOptions {
                 all.columns(),
                 all.rows().isEmpty()
                         ? all.whenEmpty()
-                        : "none of " + Text.count(all.rows().size()) + " is like that");
+                        : "none of " + Text.count(all.rows().size()) + " matches the filters");
     }
 
     /** Puts rows into the order that is wanted: all of them; as they were where nobody wants another order. */

@@ -17,7 +17,7 @@ public final class OutputOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--json", description = "JSON for programs: exact bytes, times in milliseconds since 1970.")
+    @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
     @Option(
@@ -25,10 +25,10 @@ public final class OutputOptions {
             arity = "0..1",
             fallbackValue = "2",
             paramLabel = "SECONDS",
-            description = "Show it again every 2 seconds, or as often as told, until interrupted.")
+            description = "Refresh every 2 seconds, or at the given interval, until interrupted.")
     private double watchSeconds;
 
-    @Option(names = "--wide", description = "Show all columns, however narrow the screen is.")
+    @Option(names = "--wide", description = "Show all columns, even on a narrow terminal.")
     private boolean wide;
 
     /** Made by picocli. */

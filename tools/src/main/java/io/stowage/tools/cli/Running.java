@@ -95,7 +95,8 @@ public final class Running implements AutoCloseable {
         end();
         try {
             if (!closed.await(CLOSE_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                System.err.println("stowage: not closed within " + CLOSE_LIMIT_SECONDS + " s; ending all the same");
+                System.err.println(
+                        "stowage: shutdown did not finish within " + CLOSE_LIMIT_SECONDS + " s; exiting anyway");
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();

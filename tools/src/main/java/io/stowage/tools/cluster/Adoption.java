@@ -116,12 +116,11 @@ final class Adoption {
                     + ", the same in the new directories");
             directories.forEach(directory -> lines.add("directory      " + directory));
             if (isOfMembers) {
-                lines.add(
-                        "Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir FOLDER");
+                lines.add("Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir DIR");
             } else {
                 lines.add("Start it: stowage serve --dir " + directories.getFirst());
                 lines.add("It will listen on " + endpoint() + " (server.endpoint in its stowage.conf).");
-                lines.add("Options of the old command line, such as --port, are kept nowhere: give them again.");
+                lines.add("Options of the old command line, such as --port, are not stored: pass them again.");
             }
             return lines;
         }
@@ -164,7 +163,7 @@ final class Adoption {
                         .toList()) {
                     if (Files.exists(target)) {
                         throw new ToolException(
-                                target + " exists already and is left as it is; choose another folder with --dir");
+                                target + " already exists and was not changed; choose another directory with --dir");
                     }
                 }
                 IoUtil.delete(work.toFile(), true);
@@ -187,10 +186,10 @@ final class Adoption {
             Backup.requireAtRest(from);
         } else if (!isOfMembers && members == null) {
             throw new ToolException(
-                    from + " is of one server already; name the members that shall go on with it by --members");
+                    from + " already belongs to a standalone server; list the new members with --members");
         }
         if (to.startsWith(from)) {
-            throw new ToolException("choose a folder with --dir that is not within " + from);
+            throw new ToolException("choose a directory with --dir that is not within " + from);
         }
     }
 
@@ -253,8 +252,8 @@ final class Adoption {
     private Path serverOf(final Path merged) throws IOException {
         final String clusterId = settings.string(Key.SERVER_CLUSTER_ID);
         if (clusterId.isEmpty()) {
-            throw new ToolException("which cluster " + from
-                    + " is of stands in the configuration of its members: name that of one of them by --config");
+            throw new ToolException("the cluster UUID of " + from
+                    + " is in its members' configuration; pass one member's file with --config");
         }
         OwnerOnly.createFolder(merged);
         for (final String name : OF_MEMBERS) {
@@ -298,7 +297,7 @@ final class Adoption {
                                         .equals(stateHash));
         if (!isSame) {
             throw new ToolException(
-                    "the state of the new members is not that of the old directory; nothing was changed there");
+                    "the state of the new members differs from that of the old directory, which was not changed");
         }
     }
 

@@ -15,15 +15,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "adopt",
         description = {
-            "Go on as a cluster, as a larger or smaller one, or as one server again, with everything that is stored.",
-            "Writes the data directories of all members; what they come from is only read, and started no more."
+            "Convert a server to a cluster, resize a cluster, or convert it back to one server, keeping all state.",
+            "Writes new data directories for all members. The source is only read, and must not be started again."
         },
         footer = {
             "",
-            "Before: stop the server, or all members. After: copy each folder to its machine, and start it there.",
+            "Before: stop the server, or all members. After: copy each directory to its machine, and start it there.",
             "One server to three members:  stowage cluster adopt --from /var/lib/stowage --dir NEW"
                     + " --members 0=alpha:5710,1=beta:5710,2=gamma:5710",
-            "Clients reach the members by --connect cluster:LIST; nothing has to be registered again."
+            "Clients connect with --connect cluster:LIST; nothing has to be registered again."
         })
 final class ClusterAdopt implements Runnable {
     @Spec
@@ -40,30 +40,31 @@ final class ClusterAdopt implements Runnable {
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             required = true,
-            description = "Folder for the new data directories; that of the server itself where no members are named.")
+            description = "Parent of the new data directories; without --members, the server's data directory itself.")
     private Path to = Path.of("");
 
     @Option(
             names = "--members",
             paramLabel = "LIST",
             description =
-                    "All members to come, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: one server that stands alone.")
+                    "All members of the new cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: a standalone server.")
     private @Nullable String members;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Configuration that the state was written with. Default: stowage.conf in --from, if it is there.")
+                    "Configuration that the state was written with. Default: stowage.conf in --from, if it exists.")
     private @Nullable Path configuration;
 
     @Option(
             names = "--secrets",
             paramLabel = "FILE",
-            description = "Secrets that clients have. Default: 'secrets' in --from; else new ones are made.")
+            description =
+                    "Secrets that the clients use. Default: 'secrets' in --from; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterAdopt() {}
@@ -86,6 +87,6 @@ final class ClusterAdopt implements Runnable {
             return;
         }
         adopted.lines(endpoints != null).forEach(terminal::line);
-        terminal.line("Never start again what " + from + " was of: both would promise the same space.");
+        terminal.line("Never restart the server or cluster of " + from + ": both would allocate the same space.");
     }
 }

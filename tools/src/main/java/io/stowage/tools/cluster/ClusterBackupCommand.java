@@ -25,14 +25,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         description = {
-            "Copy the newest snapshot of a running cluster, and its log from there on, into a folder.",
-            "What is there already is brought up to date. Follows the log until Ctrl-C, or ends with --once."
+            "Copy the latest snapshot of a running cluster, and the log after it, into a directory.",
+            "Updates an existing backup. Follows the log until Ctrl-C, unless --once is given."
         },
         footer = {
             "",
-            "Of a server that stands alone: stop it, copy its data directory with 'cp -aL', and start it again.",
-            "The folder gets the state and the configuration, but no secrets: keep a member's file 'secrets' elsewhere.",
-            "'stowage cluster restore' makes a server or members of it."
+            "To back up a standalone server: stop it, copy its data directory with 'cp -aL', and start it again.",
+            "The backup contains state and configuration but no secrets: keep a copy of a member's 'secrets' file elsewhere.",
+            "Restore it with 'stowage cluster restore'."
         })
 final class ClusterBackupCommand implements Runnable {
     @Spec
@@ -48,13 +48,13 @@ final class ClusterBackupCommand implements Runnable {
                     "The members, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: those of the configuration.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "DIR", required = true, description = "Folder of the copy.")
+    @Option(names = "--to", paramLabel = "DIR", required = true, description = "Backup directory.")
     private @Nullable Path to;
 
-    @Option(names = "--once", description = "End when all is there that the cluster had agreed on at the start.")
+    @Option(names = "--once", description = "Exit after copying everything that was committed when the backup started.")
     private boolean once;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterBackupCommand() {}
@@ -88,8 +88,8 @@ final class ClusterBackupCommand implements Runnable {
             }
             progress.clear();
             if (once && !copy.isComplete()) {
-                throw new ToolException("the copy in " + folder + " is not whole: it was ended while " + copy.words()
-                        + "; run the same command again to bring it up to date");
+                throw new ToolException("the backup in " + folder + " is incomplete: it was interrupted while "
+                        + copy.words() + "; run the same command again to bring it up to date");
             }
             tell(terminal, copy.holdings());
         }
@@ -105,12 +105,13 @@ final class ClusterBackupCommand implements Runnable {
         if (members.isEmpty()) {
             final Path directory = options.directory().ofServerOrMember();
             if (HostDirectory.hasServerState(directory) && !HostDirectory.hasClusterState(directory)) {
-                throw new ToolException(directory + " is of a server that stands alone, whose backup is a copy of"
-                        + " that directory: stop the server, run 'cp -aL " + directory + ' ' + to
-                        + "', and start it again. 'stowage cluster restore' takes the copy");
+                throw new ToolException(directory
+                        + " belongs to a standalone server. To back it up, stop the server, run 'cp -aL " + directory
+                        + ' ' + to + "', and start it again. 'stowage cluster restore' accepts the copy");
             }
-            throw new ToolException("no cluster is named: say --from 0=host0:5710,1=host1:5710,2=host2:5710, or name a"
-                    + " data directory whose configuration has cluster.members with --dir");
+            throw new ToolException(
+                    "no cluster is specified: use --from 0=host0:5710,1=host1:5710,2=host2:5710, or --dir with a data"
+                            + " directory whose configuration has cluster.members");
         }
         return members.startsWith("cluster:") ? members.substring("cluster:".length()) : members;
     }

@@ -5,9 +5,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Who leads. */
-@Command(name = "leader", description = "The member that leads, and where clients reach it. Status 1 where none does.")
+@Command(name = "leader", description = "Show the leader and its client endpoint. Exits with 1 if there is no leader.")
 final class ClusterLeader extends LocalMembersCommand {
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterLeader() {}

@@ -27,13 +27,13 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "members",
         description = {
-            "Where the members shall run, by the member list that is in force; with --set, put a newer list in force.",
-            "A member whose host changes stops by itself, a leader once another one can lead. Its port stays."
+            "Show the host of each member in the current member list, or change the list with --set.",
+            "A member whose host changes stops itself; a leader first waits until another member can take over. Ports do not change."
         },
         footer = {
             "",
-            "Then, on the machine where it shall run: stowage cluster replace-member N, and stowage serve.",
-            "Point the member's name there for clients too: they know nothing of the list."
+            "Then, on the new machine, run 'stowage cluster replace-member N' and 'stowage serve'.",
+            "Also update the member's DNS name for clients: they do not read the member list."
         })
 final class ClusterMembers extends ClientCommand {
     private static final int STANDALONE = -1;
@@ -45,15 +45,15 @@ final class ClusterMembers extends ClientCommand {
             names = "--set",
             paramLabel = "N=HOST",
             description = {
-                "Where the name of member N shall lead: a name or an address, without a port. Nothing behind '=': to where",
-                "the name itself leads. May be given for fewer than half of the members at a time; the others stay."
+                "New host of member N: a name or an address, without a port. An empty HOST reverts to the configured name.",
+                "Fewer than half of the members can be changed at a time."
             })
     private Map<Integer, String> moves = new LinkedHashMap<>();
 
     @Option(
             names = "--generation",
             paramLabel = "G",
-            description = "Generation of the new list. Default: one more than that of the list in force.")
+            description = "Generation of the new list. Default: the current generation plus one.")
     private @Nullable Long generation;
 
     ClusterMembers() {}
@@ -61,15 +61,16 @@ final class ClusterMembers extends ClientCommand {
     @Override
     protected void check() {
         if (generation != null && moves.isEmpty()) {
-            throw new ParameterException(spec().commandLine(), "--generation goes with --set N=HOST");
+            throw new ParameterException(spec().commandLine(), "--generation requires --set N=HOST");
         }
     }
 
     @Override
     protected int run(final BlockingOperator operator) {
         if (operator.leaderMember() == STANDALONE) {
-            throw new ToolException("the server stands alone and has no members; name the members of a cluster with"
-                    + " --connect cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
+            throw new ToolException(
+                    "this is a standalone server, which has no members; connect to a cluster with --connect"
+                            + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
         }
         if (!moves.isEmpty()) {
             set(operator, operator.memberList());
@@ -90,7 +91,7 @@ final class ClusterMembers extends ClientCommand {
             throw new ToolException("a host is too long: " + tooLong.getMessage(), tooLong);
         }
         if (!answer.isOk()) {
-            throw new ToolException("the list of generation " + newer + " was not taken: " + answer.text());
+            throw new ToolException("the list of generation " + newer + " was rejected: " + answer.text());
         }
     }
 

@@ -41,13 +41,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replace-member",
         description = {
-            "Fill the data directory of a member on this machine from the others: it takes the place of the one that is gone.",
-            "Newest snapshot and log of the leader; the rest it gets when it is started. The cluster serves meanwhile."
+            "Replace a failed member: fill a data directory on this machine from the other members.",
+            "Copies the leader's latest snapshot and log; the member catches up when it starts. The cluster stays available."
         },
         footer = {
             "",
             "Before: stop the old member, point its name to this machine, put its configuration and secrets into --dir;",
-            "or, while a majority runs: stowage cluster members --set N=HOST, which stops it and points the others here.",
+            "or, while a majority is running, use 'stowage cluster members --set N=HOST', which stops it and redirects the others here.",
             "After: stowage serve --dir DIR"
         })
 final class ClusterReplaceMember implements Runnable {
@@ -70,10 +70,11 @@ final class ClusterReplaceMember implements Runnable {
     @Option(
             names = "--was-at",
             paramLabel = "HOST",
-            description = "Where the old member ran, by address or a name that still leads there: it must not answer.")
+            description =
+                    "Address of the old member, or a name that still resolves to it. The command checks that it does not respond.")
     private @Nullable String wasAt;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterReplaceMember() {}
@@ -89,8 +90,9 @@ final class ClusterReplaceMember implements Runnable {
         final MemberNames names = new MemberNames(members, list);
         MemberPlace.requireHere(at(member, names));
         if (wasAt == null) {
-            confirmation.require("While the old member " + number
-                    + " runs, both count as one, and what they acknowledge may be lost. Is it stopped for good?");
+            confirmation.require(
+                    "If the old member " + number
+                            + " is still running, both count as one member, and acknowledged commands may be lost. Is it stopped permanently?");
         } else {
             MemberPlace.requireSilence(member, wasAt);
         }
@@ -100,7 +102,7 @@ final class ClusterReplaceMember implements Runnable {
                 .toList();
         if (others.isEmpty()) {
             throw new ToolException("member " + number
-                    + " is the only one: nobody has what it had; restore a backup into " + directory);
+                    + " is the only member, so there is none to copy from; restore a backup into " + directory);
         }
         final MemberHoldings holdings =
                 copy(directory, list, options.source(settings, others, names, others.size() > 1));
@@ -146,7 +148,7 @@ final class ClusterReplaceMember implements Runnable {
             }
             progress.clear();
             if (!copy.isComplete()) {
-                throw new ToolException("nothing was put into " + directory + ": the command was ended while "
+                throw new ToolException("nothing was written to " + directory + ": the command was interrupted while "
                         + copy.words() + "; run it again");
             }
             holdings = copy.holdings();
@@ -191,7 +193,8 @@ final class ClusterReplaceMember implements Runnable {
         }
         final Settings settings = options.settings();
         if (settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
-            throw settings.bad(Key.CLUSTER_MEMBERS, "it names no members, so this is no cluster's data directory");
+            throw settings.bad(
+                    Key.CLUSTER_MEMBERS, "it lists no members, so this is not a cluster member's data directory");
         }
         final String configured = settings.string(Key.CLUSTER_MEMBER);
         if (!configured.isEmpty() && !configured.equals(Integer.toString(number))) {
@@ -206,7 +209,7 @@ final class ClusterReplaceMember implements Runnable {
         for (final String name : STATE) {
             if (Files.exists(directory.resolve(name))) {
                 throw new ToolException(directory.resolve(name)
-                        + " exists already and is left as it is: stop the member that uses it, and move "
+                        + " already exists and was not changed: stop the member that uses it, and move "
                         + String.join(", ", STATE) + " out of " + directory);
             }
         }

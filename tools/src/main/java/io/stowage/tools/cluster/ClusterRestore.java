@@ -16,12 +16,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         description = {
-            "Make the data directory of one server, or those of all members, from a backup.",
-            "The backup is only read, and can be restored again. What happened since it was made is not in it."
+            "Create the data directory of one server, or those of all members, from a backup.",
+            "The backup is only read and can be restored again. Changes made after the backup are lost."
         },
         footer = {
             "",
-            "Before: stop the server, or all members. Nothing is replaced: name a new folder, or move the old one away.",
+            "Before: stop the server, or all members. Nothing is overwritten: use a new directory, or move the old one away.",
             "One server:  stowage cluster restore --from BACKUP --secrets FILE --dir NEW",
             "Members:     the same with --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
         })
@@ -33,21 +33,21 @@ final class ClusterRestore implements Runnable {
             names = "--from",
             paramLabel = "BACKUP",
             required = true,
-            description = "Folder of 'cluster backup', or a copy of the data directory of a server or of a member.")
+            description = "Directory of 'cluster backup', or a copy of the data directory of a server or of a member.")
     private Path from = Path.of("");
 
     @Option(
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             required = true,
-            description = "Folder for the new data directories; that of the server itself where no members are named.")
+            description = "Parent of the new data directories; without --members, the server's data directory itself.")
     private Path to = Path.of("");
 
     @Option(
             names = "--members",
             paramLabel = "LIST",
             description =
-                    "All members to come, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: one server that stands alone.")
+                    "All members of the new cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: a standalone server.")
     private @Nullable String members;
 
     @Option(
@@ -60,10 +60,10 @@ final class ClusterRestore implements Runnable {
             names = "--secrets",
             paramLabel = "FILE",
             description =
-                    "Secrets of the old server or of a member. Default: 'secrets' in the backup; else new ones are made.")
+                    "Secrets of the old server or of a member. Default: 'secrets' in the backup; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterRestore() {}
@@ -90,10 +90,10 @@ final class ClusterRestore implements Runnable {
         }
         restored.lines(endpoints != null).forEach(terminal::line);
         if (hasNewSecrets) {
-            terminal.line("The secrets are new: hand them out to all clients, or restore again with --secrets FILE.");
+            terminal.line("The secrets are new: distribute them to all clients, or restore again with --secrets FILE.");
         }
-        terminal.line("Never start the old server or members again: both would promise the same space.");
+        terminal.line("Never start the old server or members again: both would allocate the same space.");
         terminal.line(
-                "Repeat what was changed of settings, pools and nodes since the backup, and look at 'stowage health'.");
+                "Repeat any changes to settings, pools and nodes made since the backup, then check 'stowage health'.");
     }
 }

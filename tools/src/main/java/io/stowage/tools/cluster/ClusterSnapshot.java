@@ -18,8 +18,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "snapshot",
         description = {
-            "Have all members save their state, so that a start need not replay the log before it.",
-            "Runs on the leader's machine."
+            "Take a snapshot on all members, so that a restart replays less of the log.",
+            "Run this on the leader's machine."
         })
 final class ClusterSnapshot extends LocalMembersCommand {
     private static final long PATIENCE_S = 60;
@@ -44,7 +44,7 @@ final class ClusterSnapshot extends LocalMembersCommand {
         throw new ToolException(
                 view.leader() < 0
                         ? "no member leads at the moment; try again once 'stowage cluster status' shows a leader"
-                        : "member " + view.leader() + " leads, and it does not run here; run this on its machine");
+                        : "the leader, member " + view.leader() + ", is not on this machine; run this on its machine");
     }
 
     /** A snapshot that is under way may lack what was done just before this command: another one follows it. */
@@ -52,12 +52,12 @@ final class ClusterSnapshot extends LocalMembersCommand {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!tryToTake(member)) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new ToolException("another snapshot is still under way after " + PATIENCE_S
-                        + " s; look into the log of the member in " + member + ", and try again");
+                throw new ToolException("another snapshot is still in progress after " + PATIENCE_S
+                        + " s; check the log of the member in " + member + ", and try again");
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
-        terminal().line("all members were told to save their state, and the leader has");
+        terminal().line("snapshot requested on all members and completed on the leader");
     }
 
     /** False where another one is under way. */
@@ -74,8 +74,8 @@ final class ClusterSnapshot extends LocalMembersCommand {
         }
         // The toggle that Aeron's tool waits for falls back after a snapshot that failed too.
         if (newest(member) <= before) {
-            throw new ToolException("the leader could not save its state; the log of the member in " + member
-                    + " says why, its disk may be full. Try again then");
+            throw new ToolException("the leader could not save its state; check the log of the member in " + member
+                    + " and its free disk space, then try again");
         }
         return true;
     }

@@ -32,18 +32,19 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "status",
         description = {
-            "The members, who leads, and where each stands in the log. Where the leader does not run on this machine, each member is asked"
-                    + " from here; no secret is needed.",
-            "Only the leader's machine knows where each stands: elsewhere the position is '-'.",
-            "AGREED: at how many positions a majority had the same state as the member; known of those that run here.",
-            "Status 0: all are there; 3: one leads, and some are not there; 1: none leads, as far as can be told from here."
+            "Show the members, the leader, and each member's log position. If the leader is not on this machine, each"
+                    + " member is queried directly. Needs no secret.",
+            "Log positions are available only on the leader's machine; elsewhere they show as '-'.",
+            "AGREED: the number of positions at which the member's state matched a majority; shown for local members only.",
+            "Exit status 0: all members are up; 3: there is a leader, but some members are down; 1: no leader is visible from here."
         })
 final class ClusterStatus extends LocalMembersCommand implements IExitCodeGenerator {
     @Option(
             names = {"-c", "--connect"},
             paramLabel = "MEMBERS",
-            description = "Ask these members, 'cluster:0=HOST:PORT,1=HOST:PORT,...', and none by its folder."
-                    + " Default: those of --dir, or of its configuration.")
+            description =
+                    "Query these members over the network: 'cluster:0=HOST:PORT,1=HOST:PORT,...'. Default: those of --dir, or"
+                            + " of its configuration.")
     private @Nullable String connect;
 
     @Mixin
@@ -87,7 +88,7 @@ final class ClusterStatus extends LocalMembersCommand implements IExitCodeGenera
         if (own == null && joining.isEmpty() && answers.stream().noneMatch(MemberAnswer::isHeard)) {
             throw here.isEmpty()
                     ? new ToolException(
-                            "no member answers at " + channel + "; start them, or check hosts, ports and the way there")
+                            "no member answers at " + channel + "; start them, or check hosts, ports and firewalls")
                     : silence(here);
         }
         return MembersView.of(answers, joining);

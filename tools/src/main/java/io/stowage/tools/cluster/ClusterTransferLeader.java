@@ -19,8 +19,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "transfer-leader",
         description = {
-            "Have the leader let another member lead, and wait until one does.",
-            "The others elect which one: it cannot be chosen. Sessions go on with the new leader."
+            "Make the leader step down, and wait for a new leader.",
+            "The other members elect the new leader; it cannot be chosen. Sessions continue."
         })
 final class ClusterTransferLeader extends ClientCommand {
     private static final int STANDALONE = -1;
@@ -29,10 +29,10 @@ final class ClusterTransferLeader extends ClientCommand {
             names = "--wait",
             paramLabel = "SECONDS",
             converter = OptionFigures.WholeSeconds.class,
-            description = "How long to wait until another member leads. Default: 60.")
+            description = "How long to wait for a new leader. Default: 60.")
     private int waitSeconds = 60;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     ClusterTransferLeader() {}
@@ -49,8 +49,8 @@ final class ClusterTransferLeader extends ClientCommand {
         final int from = operator.leaderMember();
         if (from == STANDALONE) {
             throw new ToolException(
-                    "the server stands alone, so no other member can lead; name the members of a cluster"
-                            + " with --connect cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
+                    "this is a standalone server, so no other member can lead; connect to a cluster with --connect"
+                            + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
         }
         final long begunNs = System.nanoTime();
         ask(operator, from);
@@ -77,7 +77,7 @@ final class ClusterTransferLeader extends ClientCommand {
             return;
         }
         if (!answer.isOk()) {
-            throw new ToolException("member " + from + " goes on leading, " + answer.text());
+            throw new ToolException("member " + from + " remains the leader, " + answer.text());
         }
     }
 
@@ -85,9 +85,8 @@ final class ClusterTransferLeader extends ClientCommand {
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
         while (operator.leaderMember() == from) {
             if (System.nanoTime() - begunNs > TimeUnit.SECONDS.toNanos(waitSeconds)) {
-                throw new ToolException(
-                        "member " + from + " left the lead, and no other member was heard to lead within " + waitSeconds
-                                + " s; look at 'stowage cluster status'");
+                throw new ToolException("member " + from + " stepped down, but no new leader was seen within "
+                        + waitSeconds + " s; check 'stowage cluster status'");
             }
             idle.idle(operator.poll());
         }

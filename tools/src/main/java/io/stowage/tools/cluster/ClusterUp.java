@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = {
-            "Run a whole cluster on this machine, until Ctrl-C: to try it out.",
-            "Each member is a process of its own, which may be killed: it is started again."
+            "Run a trial cluster on this machine until Ctrl-C.",
+            "Each member is a separate process, and is restarted if it is killed."
         })
 final class ClusterUp implements Runnable {
     /** All members and their clients share the processors of one machine: threads that look for work every 100 us would fill two of them. */
@@ -50,7 +50,7 @@ final class ClusterUp implements Runnable {
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             required = true,
-            description = "Folder with a data directory for each member; what is there is gone on with.")
+            description = "Parent of the members' data directories. Existing data is reused.")
     private @Nullable Path root;
 
     @Option(names = "--members", paramLabel = "N", description = "How many members: 1, 3 or 5. Default: 3.")
@@ -62,7 +62,7 @@ final class ClusterUp implements Runnable {
             description = "First port of member 0; the others follow in steps of 10. Default: 5710.")
     private int port = MemberEndpoints.DEFAULT_PORT;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Stop by itself after so many seconds.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
     ClusterUp() {}
@@ -98,7 +98,7 @@ final class ClusterUp implements Runnable {
             return OwnerOnly.createFolder(folder).toRealPath();
         } catch (final IOException e) {
             throw new ToolException(
-                    "the folder " + folder + " cannot be made (" + e.getMessage()
+                    "the directory " + folder + " cannot be made (" + e.getMessage()
                             + "); choose another with --dir, or make its parent writable",
                     e);
         }
@@ -115,7 +115,7 @@ final class ClusterUp implements Runnable {
                             + "', stop them first, or choose another directory with --dir");
         }
         if (found.size() != count) {
-            throw new ToolException(folder + " has the files of " + found.size() + " members; say --members "
+            throw new ToolException(folder + " has the files of " + found.size() + " members; use --members "
                     + found.size() + ", or choose another directory with --dir");
         }
         return found;
@@ -137,7 +137,7 @@ final class ClusterUp implements Runnable {
         say(
                 terminal,
                 processes.size() + " members start; their logs are " + MemberProcess.LOG
-                        + " in the members' folders below "
+                        + " in the members' directories below "
                         + directories.getFirst().getParent());
         int leader = -1;
         long nextLookNs = System.nanoTime();

@@ -34,19 +34,19 @@ final class CopyOptions {
             names = "--secrets",
             paramLabel = "FILE",
             description =
-                    "File with the secret of an operator. Default: 'secrets' in the data directory, if it is there.")
+                    "File with the secret of an operator. Default: 'secrets' in the data directory, if it exists.")
     private @Nullable Path secretsFile;
 
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "Address of this machine to which the members send. Default: the one that faces them.")
+            description = "Local address that the members send to. Default: the address on the route to them.")
     private @Nullable String host;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "How long to wait where nothing comes. Default: 60.")
+            description = "How long to wait without receiving data. Default: 60.")
     private double timeoutSeconds = 60;
 
     CopyOptions() {}

@@ -30,8 +30,8 @@ abstract class LocalMembersCommand implements Runnable {
 
     /** Complains that none is here. */
     final ToolException noMember(final String otherwise) {
-        return new ToolException("no member of a cluster lives in " + directory.path()
-                + "; name the data directory of one, or the folder of all, with --dir" + otherwise);
+        return new ToolException("no cluster member found in " + directory.path()
+                + "; give a member's data directory, or the parent directory of all members, with --dir" + otherwise);
     }
 
     final DataDirectory directory() {
@@ -62,8 +62,8 @@ abstract class LocalMembersCommand implements Runnable {
     final ToolException silence(final List<Path> members) {
         if (MembersView.isAnyAlive(members)) {
             return new ToolException("a member in " + directory.path()
-                    + " runs and does not answer: it starts, or it waits for a majority of the members; see that the others"
-                    + " run and that they reach each other, and try again");
+                    + " is running but does not answer: it is starting, or waiting for a majority; check that the others are"
+                    + " running and can reach each other, and try again");
         }
         return new ToolException("no member answers in " + directory.path()
                 + "; start it with 'stowage serve', or try on the machine of another one");

@@ -191,8 +191,8 @@ final class LogCopy implements AutoCloseable {
             throw failed("the copy ended");
         }
         if (events.isRefused()) {
-            throw new ToolException("the members refuse to be copied: " + events.lastFailure()
-                    + "; name the file with the secrets of this cluster with --secrets");
+            throw new ToolException("the members refused the copy: " + events.lastFailure()
+                    + "; pass this cluster's secrets file with --secrets");
         }
         final long nowNs = System.nanoTime();
         if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
@@ -204,7 +204,7 @@ final class LogCopy implements AutoCloseable {
             recordedBefore = recorded;
             progressNs = nowNs;
         } else if (!isComplete() && nowNs - progressNs > source.timeoutNs()) {
-            throw failed("nothing came for " + TimeUnit.NANOSECONDS.toSeconds(source.timeoutNs()) + " s");
+            throw failed("no data received for " + TimeUnit.NANOSECONDS.toSeconds(source.timeoutNs()) + " s");
         }
     }
 
@@ -214,7 +214,7 @@ final class LogCopy implements AutoCloseable {
                         + (events.lastFailure().isEmpty()
                                 ? "no member answers: a leader and a majority must run, and reach " + source.host()
                                 : "last: " + events.lastFailure())
-                        + "); an older copy that the cluster's log has gone beyond cannot be brought up to date: take an empty folder");
+                        + "); a backup that is older than the cluster's retained log cannot be updated: use an empty directory");
     }
 
     private void lock() {
@@ -222,7 +222,8 @@ final class LogCopy implements AutoCloseable {
             final FileChannel channel = opened.keep(
                     FileChannel.open(to.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
             if (channel.tryLock() == null) {
-                throw new ToolException("another copy is made in " + to + "; end it, or choose another folder");
+                throw new ToolException(
+                        "another backup is running in " + to + "; stop it, or choose another directory");
             }
         } catch (final IOException e) {
             throw new ToolException(to + " cannot be written: " + e.getMessage(), e);

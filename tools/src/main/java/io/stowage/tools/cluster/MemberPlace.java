@@ -30,7 +30,7 @@ final class MemberPlace {
                             + " is not known here: point it to this machine, in DNS or in /etc/hosts of all members and clients");
         }
         if (!isOfThisMachine(address)) {
-            throw new ToolException("the name " + member.host() + " of member " + member.id() + " leads to "
+            throw new ToolException("the name " + member.host() + " of member " + member.id() + " resolves to "
                     + address.getAddress().getHostAddress()
                     + ", which is not this machine. Stop the old member ('systemctl stop stowage' there), point the name"
                     + " to this machine, in DNS or in /etc/hosts of all members and clients, and run this again; or, while"
@@ -45,7 +45,7 @@ final class MemberPlace {
                                 + " is in use on this machine: its old member runs here; stop it first",
                         inUse);
             } catch (final IOException e) {
-                throw new ToolException("port " + port + " cannot be looked at: " + e.getMessage(), e);
+                throw new ToolException("port " + port + " cannot be checked: " + e.getMessage(), e);
             }
         }
     }

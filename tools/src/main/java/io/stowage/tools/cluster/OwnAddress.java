@@ -26,7 +26,7 @@ final class OwnAddress {
                 } catch (final SocketException noRoute) {
                     throw new ToolException(
                             "no route to " + member.ingress() + " (" + noRoute.getMessage()
-                                    + "); say with --host which address of this machine the members reach",
+                                    + "); use --host to give a local address that the members can reach",
                             noRoute);
                 }
             }
@@ -41,7 +41,7 @@ final class OwnAddress {
             return ((InetSocketAddress) channel.getLocalAddress()).getPort();
         } catch (final IOException | RuntimeException e) {
             throw new ToolException(
-                    host + " is no address of this machine (" + e.getMessage() + "); correct --host", e);
+                    host + " is not an address of this machine (" + e.getMessage() + "); correct --host", e);
         }
     }
 

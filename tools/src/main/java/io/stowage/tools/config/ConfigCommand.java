@@ -40,8 +40,9 @@ public final class ConfigCommand extends Group {
         protected void check() {
             if (ConfigKeys.ofFile(name).isPresent()) {
                 throw wrong("'" + name
-                        + "' is a key of the configuration file, where it is changed; 'stowage config describe " + name
-                        + "' tells where it is set now");
+                        + "' is a process setting: change it in the configuration file; 'stowage config describe "
+                        + name
+                        + "' shows its current source");
             }
             key = ConfigKeys.ofCluster(name)
                     .orElseThrow(() -> wrong(ConfigKeys.unknown(name).getMessage()));
@@ -53,7 +54,7 @@ public final class ConfigCommand extends Group {
     }
 
     /** Takes a change back. */
-    @Command(name = "reset", description = "Give a setting of the whole cluster its default again.")
+    @Command(name = "reset", description = "Reset a cluster setting to its default.")
     static final class Reset extends OneKey {
         @Override
         protected int run(final BlockingOperator operator) {
@@ -69,7 +70,7 @@ public final class ConfigCommand extends Group {
     }
 
     /** Changes a key. */
-    @Command(name = "set", description = "Change what the whole cluster agrees on.")
+    @Command(name = "set", description = "Change a cluster setting.")
     static final class SetKey extends OneKey {
         @Parameters(
                 index = "1",

@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "describe",
         description = {
-            "Tell what a key means, how its value is written, its default, and what it is now and why.",
-            "Takes settings of the cluster, as in HIGH_WATER_PPM, and keys of the configuration file, as in server.endpoint."
+            "Show a setting's description, format, default, current value and source.",
+            "Accepts cluster settings, such as HIGH_WATER_PPM, and process settings, such as server.endpoint."
         })
 final class DescribeConfig implements Runnable {
     @Spec
@@ -48,7 +48,7 @@ final class DescribeConfig implements Runnable {
     @Mixin
     private ConnectOptions connect = new ConnectOptions();
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
@@ -94,9 +94,9 @@ final class DescribeConfig implements Runnable {
                         "default   " + ClusterSetting.text(key, setting.defaultValue()),
                         "range     " + ClusterSetting.text(key, setting.minimum()) + " to "
                                 + ClusterSetting.text(key, setting.maximum()),
-                        "written   " + ClusterSetting.form(key),
+                        "format    " + ClusterSetting.form(key),
                         "change    stowage config set " + key + " VALUE",
-                        "back      stowage config reset " + key));
+                        "reset     stowage config reset " + key));
     }
 
     /** Null: a server that does not know it yet. */
@@ -122,11 +122,11 @@ final class DescribeConfig implements Runnable {
                 "meaning   " + key.meaning(),
                 "value     " + (value.isEmpty() ? "empty" : value) + " (" + settings.source(key) + ')',
                 "default   " + unset,
-                "written   " + form(key),
+                "format    " + form(key),
                 "change    " + key.path() + " = ... in stowage.conf, " + key.variable() + " in the environment, or -D "
                         + key.path() + "=..."));
         if (settings.isTold(key)) {
-            lines.add("back      take it out of there: " + settings.source(key));
+            lines.add("reset     remove it from: " + settings.source(key));
         }
         show(
                 Json.object(
@@ -147,7 +147,7 @@ final class DescribeConfig implements Runnable {
             case SIZE -> Quantity.SIZE.form();
             case DURATION -> Quantity.TIME.form();
             case TRUTH -> "true or false";
-            case LIST -> "texts, with commas between them";
+            case LIST -> "a comma-separated list";
             case TEXT -> "a text";
         };
     }

@@ -54,7 +54,7 @@ final class SettingDoubts {
                         value,
                         ChunkSettings.DEFAULTS.keepAliveIntervalNs(),
                         "keepalives",
-                        "chunks count as silent");
+                        "chunks count as unresponsive");
                 addSilence(doubts, operator);
             }
             case EM_SESSION_TIMEOUT_MS ->
@@ -74,8 +74,9 @@ final class SettingDoubts {
             case REBUILD_HEADROOM_MAX_PPM -> addPrice(doubts, text, value);
             case MASS_FAILURE_NODE_CHUNKS -> {
                 if (operator.rules().level() >= RulesLevel.V0_3) {
-                    doubts.add("this has no effect from level 3 of the rules on: one silent node is lost after "
-                            + "RECOVER_DELAY_MS, however many chunks it has");
+                    doubts.add(
+                            "this has no effect from feature level 3 on: a single unresponsive node is lost after RECOVER_DELAY_MS,"
+                                    + " however many chunks it has");
                 }
             }
             case MOVE_SLOTS_PER_CHUNK, REPOSITION_LIMIT_PER_CHUNK -> addSlots(doubts, key, value, operator);
@@ -94,7 +95,7 @@ final class SettingDoubts {
             case BALANCE_PERIOD_MS -> {
                 if (value < SHORT_PERIOD_MS) {
                     doubts.add(
-                            "each plan voids what extent managers have not moved of the last, and they may hardly have heard of it; "
+                            "each plan cancels the unfinished moves of the previous one, which extent managers may only just have received; "
                                     + ClusterSetting.text(key, SHORT_PERIOD_MS) + " or more is safe");
                 }
             }
@@ -129,10 +130,10 @@ final class SettingDoubts {
         final long intervalMs = TimeUnit.NANOSECONDS.toMillis(intervalNs);
         final String advice = "; " + ClusterSetting.text(key, LEADER_CHANGE_MS) + " or more is safe";
         if (valueMs <= intervalMs) {
-            doubts.add(harm + " though all is well: by default " + ClusterSetting.text(key, intervalMs)
-                    + " pass between two " + signs + ", and a change of leader takes longer" + advice);
+            doubts.add(harm + " even in a healthy cluster: by default " + ClusterSetting.text(key, intervalMs)
+                    + " pass between two " + signs + ", and a failover takes longer" + advice);
         } else if (valueMs < LEADER_CHANGE_MS) {
-            doubts.add("a change of leader may take longer, and then all " + harm + advice);
+            doubts.add("a failover may take longer, and then all " + harm + advice);
         }
     }
 
@@ -167,7 +168,7 @@ final class SettingDoubts {
     private static void addPrice(final List<String> doubts, final String text, final long value) {
         if (value == 0 && text.chars().anyMatch(Character::isDigit)) {
             doubts.add(
-                    "0 is AUTO, which leaves room; to leave none for rebuilds: stowage config set REBUILD_HEADROOM NONE");
+                    "0 means AUTO, which reserves rebuild headroom; to reserve none: stowage config set REBUILD_HEADROOM NONE");
         } else if (value > HALF_PPM && value < ALL_PPM) {
             doubts.add("this is the share that new data leaves free, not the one that it fills; write '"
                     + ClusterSetting.text(ConfigKey.REBUILD_HEADROOM_MAX_PPM, ALL_PPM - value) + "' if that is meant");
@@ -188,7 +189,7 @@ final class SettingDoubts {
                 .max()
                 .orElse(0);
         if (largest > 0 && value >= largest) {
-            doubts.add("no chunk has room for an extent of " + Text.bytes(value) + ": the largest has "
+            doubts.add("no chunk is large enough for an extent of " + Text.bytes(value) + ": the largest has "
                     + Text.bytes(largest));
         }
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** What the cluster agrees on, or what this machine's programs are told and by whom. */
-@Command(name = "show", description = "Show what the whole cluster agrees on; it is state in the log.")
+@Command(name = "show", description = "Show the cluster settings, which are stored in the log.")
 final class ShowConfig implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -38,7 +38,8 @@ final class ShowConfig implements Runnable {
 
     @Option(
             names = "--effective",
-            description = "Show this machine's settings instead, and where each value came from. Needs no server.")
+            description =
+                    "Show this machine's process settings instead, with the source of each value. Needs no server.")
     private boolean effective;
 
     @Override

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** A command that changes something on a server, and says what was done. */
 public abstract class ActionCommand extends ClientCommand {
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */

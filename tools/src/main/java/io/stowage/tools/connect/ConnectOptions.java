@@ -38,8 +38,8 @@ public final class ConnectOptions {
             names = {"-c", "--connect"},
             paramLabel = "SERVER",
             description =
-                    "HOST:PORT of the server, 'cluster:0=HOST:PORT,1=HOST:PORT,...' for the members of a cluster, or 'ipc'"
-                            + " for the server of --dir on this machine. Default: that server; where no --dir with a server is named, localhost:"
+                    "Server to connect to: HOST:PORT, 'cluster:0=HOST:PORT,1=HOST:PORT,...' for a cluster, or 'ipc' for the"
+                            + " local server of --dir. Default: that local server; if no --dir with a server is given, localhost:"
                             + Protocol.DEFAULT_PORT + '.')
     private @Nullable String connect;
 
@@ -49,16 +49,13 @@ public final class ConnectOptions {
     @Option(
             names = "--secrets",
             paramLabel = "FILE",
-            description = "File with the secret of the role. Default: 'secrets' in the data directory, if it is there.")
+            description = "File with the secret of the role. Default: 'secrets' in the data directory, if it exists.")
     private @Nullable Path secretsFile;
 
     @Mixin
     private TlsOptions tls = new TlsOptions();
 
-    @Option(
-            names = "--cluster",
-            paramLabel = "UUID",
-            description = "Refuse to speak to any other cluster than this one.")
+    @Option(names = "--cluster", paramLabel = "UUID", description = "Connect only to the cluster with this UUID.")
     private @Nullable UUID clusterId;
 
     @Option(
@@ -120,7 +117,8 @@ public final class ConnectOptions {
         }
         final String own = settings.string(Key.TLS_ENDPOINT);
         if (own.isBlank()) {
-            throw new ToolException("--tls needs the server's door: add --connect HOST:PORT, as in its tls.endpoint");
+            throw new ToolException(
+                    "--tls needs the address of the server's TLS listener: add --connect HOST:PORT, as in its tls.endpoint");
         }
         final TlsEndpoint door = TlsEndpoint.parse(own);
         return (door.address().getAddress().isAnyLocalAddress() ? new TlsEndpoint("localhost", door.port()) : door)

@@ -21,8 +21,8 @@ public final class Steering {
                     what + " needs a server of version 0.3 or later; upgrade this one (docs/operating/upgrade.md)");
         }
         if (rules.level() < RulesLevel.V0_3) {
-            throw new ToolException(what + " needs level 3 of the rules, and the cluster is at level " + rules.level()
-                    + "; 'stowage status' tells what holds it back");
+            throw new ToolException(what + " needs feature level 3, and the cluster is at level " + rules.level()
+                    + "; 'stowage status' shows what blocks the upgrade");
         }
     }
 

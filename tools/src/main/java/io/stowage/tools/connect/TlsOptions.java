@@ -14,20 +14,23 @@ final class TlsOptions {
     @Option(
             names = "--tls",
             description =
-                    "Speak over TLS: --connect names the server's tls.endpoint, or those of all members with commas between them.")
+                    "Connect over TLS. --connect is then the server's tls.endpoint, or a comma-separated list of those of all members.")
     private boolean isAskedFor;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
             description =
-                    "Authority that vouches for the server. Default: 'ca.crt' in the data directory, else those that Java trusts.")
+                    "CA certificate for verifying the server. Default: 'ca.crt' in the data directory, else Java's trust store.")
     private @Nullable Path ca;
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate to show in place of a secret.")
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Client certificate, used instead of a secret.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, unless that is in the same file.")
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            description = "Private key of the client certificate, unless it is in the same file.")
     private @Nullable Path key;
 
     /** Who names a file for TLS must not be served without it. */

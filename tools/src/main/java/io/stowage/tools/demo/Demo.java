@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "demo",
         description =
-                "Run a generated fleet of real clients against a server of its own in a temporary directory: chunks keep alive,"
-                        + " extent managers allocate, report and free. Compares what the server counts with the truth while it runs and"
-                        + " at the end, then stops the server and replays its journal. Status 1 where anything differs.")
+                "Run a generated fleet of real clients against a temporary server: chunks send keepalives, and extent"
+                        + " managers allocate, report and free. Checks the server's accounting during and after the run, then stops"
+                        + " the server and replays its journal. Exits with 1 on any mismatch.")
 public final class Demo implements Callable<Integer> {
     private static final int CHUNKS_MIN = 3;
     private static final int CHUNKS_MAX = 2_000;
@@ -38,7 +38,7 @@ public final class Demo implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long the fleet is at work. Default: 10.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of the run. Default: 10.")
     private double seconds = 10;
 
     @Option(names = "--chunks", paramLabel = "N", description = "Chunks, 3 to 2000. Default: 60.")
@@ -47,13 +47,13 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--ems", paramLabel = "N", description = "Extent managers, 1 to 64. Default: 4.")
     private int ems = 4;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Seed of what the fleet does. Default: 1.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Default: 1.")
     private long seed = 1;
 
     @Option(names = "--keep", paramLabel = "DIR", description = "Use this directory, which must be empty, and keep it.")
     private @Nullable Path keep;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */

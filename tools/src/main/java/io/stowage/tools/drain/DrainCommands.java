@@ -31,7 +31,10 @@ public final class DrainCommands {
         @Mixin
         private DrainOptions options = new DrainOptions();
 
-        @Option(names = "--cancel", description = "Take all of them back into use. What has moved stays where it is.")
+        @Option(
+                names = "--cancel",
+                description =
+                        "Cancel the drain and return them to service. Segments that have moved are not moved back.")
         private boolean cancels;
 
         @Override
@@ -87,7 +90,7 @@ public final class DrainCommands {
     /** Of nodes and racks. */
     @Command(
             name = "drain",
-            description = {"Empty nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
+            description = {"Drain nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
     public static final class OfNodes extends OfSet {
         @Mixin
         private NodeChoice nodes = new NodeChoice();
@@ -108,7 +111,7 @@ public final class DrainCommands {
     /** Of single chunks. */
     @Command(
             name = "drain",
-            description = {"Empty chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
+            description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
     public static final class OfChunks extends OfSet {
         @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
         private List<Named> named = new ArrayList<>();

@@ -4,16 +4,17 @@ import picocli.CommandLine.Option;
 
 /** The options of commands that empty chunks. A mixin. */
 public final class DrainOptions {
-    @Option(names = "--no-wait", description = "Start it, say what it waits for, and end. Run it again to go on.")
+    @Option(
+            names = "--no-wait",
+            description = "Start, print what is pending, and exit. Run the command again to continue.")
     private boolean noWait;
 
-    @Option(names = "--force", description = "Start it though the other chunks cannot take all that leaves.")
+    @Option(names = "--force", description = "Start even if the other chunks lack the free space.")
     private boolean force;
 
     @Option(
             names = "--dry-run",
-            description =
-                    "Only show whether it can be done, what it takes, and how far it is. Ends with 4 if it cannot.")
+            description = "Only show feasibility, cost and progress. Exits with 4 if removal is not possible.")
     private boolean dryRun;
 
     /** For a command that has options of its own. */

@@ -142,9 +142,7 @@ public final class EmCommand extends Group {
     }
 
     /** Forgets an extent manager. */
-    @Command(
-            name = "remove",
-            description = "Forget an extent manager with everything it holds: its space is free from then on.")
+    @Command(name = "remove", description = "Unregister an extent manager and release all its space.")
     static final class Remove extends ActionCommand {
         @Parameters(paramLabel = "EM", description = "Extent manager id.")
         private int em;

@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "errors",
         description =
-                "List the errors that a server has met since its start, each kind once with how often it came, the newest first. Reads its data"
-                        + " directory, so the server need not run. With --verbose, where each comes from.")
+                "List a server's distinct errors since it started, with counts, newest first. Reads the data directory,"
+                        + " so the server need not be running. --verbose adds stack traces.")
 public final class ErrorsCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -37,7 +37,7 @@ public final class ErrorsCommand implements Runnable {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    @Option(names = "--previous", description = "Those of the run before the last start.")
+    @Option(names = "--previous", description = "List the errors of the previous run.")
     private boolean previous;
 
     /** Made by picocli. */

@@ -38,9 +38,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "explain",
         description = {
-            "Tell why a reservation got its chunks, or got none and what would have helped.",
-            "The journal is applied again up to the request: it only reads, needs no server, and works on a running"
-                    + " server's directory too."
+            "Explain why a reservation got its chunks, or why it was refused and what would have helped.",
+            "Replays the journal up to the request. Read-only; needs no server, and also works while the server is running."
         })
 public final class Explain implements Runnable {
     @Spec
@@ -56,7 +55,7 @@ public final class Explain implements Runnable {
     @Option(
             names = {"-d", "--dir"},
             paramLabel = "DIR",
-            description = "The same, as the commands that speak to a server take it.")
+            description = "Same as DIR.")
     private @Nullable Path toldAsOption;
 
     @Option(
@@ -69,28 +68,28 @@ public final class Explain implements Runnable {
     @Option(
             names = "--em",
             paramLabel = "EM",
-            description = "Extent manager that asked; together with --space-version.")
+            description = "Extent manager that sent the request; use with --space-version.")
     private @Nullable Integer em;
 
     @Option(
             names = {"--space-version"},
             paramLabel = "VERSION",
-            description = "Space version under which it asked.")
+            description = "Space version of the request.")
     private @Nullable Long version;
 
     @Option(
             names = "--item",
             paramLabel = "N",
-            description = "Item to tell in full, from 1. Default: the first that was not granted, else the first.")
+            description = "Item to explain in detail, from 1. Default: the first that was not granted, else the first.")
     private @Nullable Integer item;
 
     @Option(
             names = "--extent",
             paramLabel = "K",
-            description = "Extent of the item to tell in full, from 1. Default: 1, and none of a refused item.")
+            description = "Extent of the item to explain in detail, from 1. Default: 1; none for a refused item.")
     private @Nullable Integer extent;
 
-    @Option(names = "--json", description = "JSON for programs: exact bytes, times in milliseconds since 1970.")
+    @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
     /** Made by picocli. */

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "health",
         description = {
-            "Tell what is wrong with the cluster: a code that stays the same in all versions, whom it concerns, and the command that helps.",
-            "Status 0 whatever it finds, unless --check is given. Without an answer it tells who is silent, and ends with 1."
+            "Report the cluster's problems, each with a stable code, the affected components, and a suggested command.",
+            "Exits with 0 regardless of findings, unless --check is given. If the server does not respond, reports that and exits with 1."
         })
 public final class HealthCommand extends ClientCommand {
     private static final int NAMED = 5;
@@ -49,10 +49,10 @@ public final class HealthCommand extends ClientCommand {
             description = "The same as --all.")
     private @Nullable Amount amount;
 
-    @Option(names = "--all", description = "Name all whom a finding concerns, not only the first.")
+    @Option(names = "--all", description = "List all affected components, not only the first ones.")
     private boolean all;
 
-    @Option(names = "--check", description = "End with status 1 where the health is worse than ok.")
+    @Option(names = "--check", description = "Exit with 1 if the health is not ok.")
     private boolean check;
 
     @Mixin

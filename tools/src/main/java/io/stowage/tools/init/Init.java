@@ -36,9 +36,9 @@ import picocli.CommandLine.Spec;
         description = "Prepare a data directory: cluster UUID, secrets, configuration file.",
         footer = {
             "",
-            "Needed before clients of other machines can connect: without secrets a server accepts only this machine.",
-            "Each other machine gets its own file as 'secrets' in its data directory: secrets.agent on storage nodes,",
-            "secrets.extent-manager where a service places extents, secrets.operator where people run commands."
+            "Required for remote clients: without secrets, a server accepts only local connections.",
+            "Copy one file to each other machine, as 'secrets' in its data directory: secrets.agent to storage nodes,",
+            "secrets.extent-manager to extent managers, and secrets.operator to administrators' machines."
         })
 public final class Init implements Runnable {
     @Spec
@@ -51,25 +51,25 @@ public final class Init implements Runnable {
             names = "--cluster",
             paramLabel = "UUID",
             description =
-                    "Join this cluster instead of a new one. For the files of all members of a cluster: --members.")
+                    "Use this cluster UUID instead of a new one. To write the files of all members, use --members.")
     private @Nullable UUID clusterId;
 
     @Option(
             names = "--members",
             paramLabel = "LIST",
             description =
-                    "Write the files of all members of a cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710: a folder"
+                    "Write the files of all members of a cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710: a directory"
                             + " below --dir for each, to be copied to its machine.")
     private @Nullable String members;
 
     @Option(
             names = "--add-secrets",
             description =
-                    "Only write secrets, for a server that has run without any. It takes them within seconds, without a restart."
-                            + " Where it has secrets, write the files of roles that are missing, such as secrets.agent.")
+                    "Only add secrets to an existing server, which loads them within seconds without a restart. If it has"
+                            + " secrets, write the missing role files, such as secrets.agent.")
     private boolean addSecrets;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */
@@ -124,7 +124,7 @@ public final class Init implements Runnable {
         }
         terminal.line("cluster        " + cluster);
         terminal.line("configuration  " + configuration + " (every key with its default)");
-        terminal.line("secrets        " + secrets + " (mode 600, for servers; whoever reads it may act as anybody)");
+        terminal.line("secrets        " + secrets + " (mode 600, for servers only; grants every role)");
         sayWhatClientsNeed(terminal, path);
         terminal.line("Start the server with: stowage serve --dir " + path);
     }
@@ -150,16 +150,15 @@ public final class Init implements Runnable {
         }
         if (!written.added().isEmpty()) {
             written.added().forEach(file -> terminal.line("for clients    " + file));
-            terminal.line(
-                    "Made of " + written.ofServers().getFirst() + ", which is left as it is: no secret has changed.");
+            terminal.line("Derived from " + written.ofServers().getFirst()
+                    + ", which is unchanged: all secrets stay the same.");
             return;
         }
         written.ofServers()
-                .forEach(file -> terminal.line(
-                        "secrets        " + file + " (mode 600, for servers; whoever reads it may act as anybody)"));
+                .forEach(file ->
+                        terminal.line("secrets        " + file + " (mode 600, for servers only; grants every role)"));
         sayWhatClientsNeed(terminal, path);
-        terminal.line(
-                "A server that runs asks for them within seconds; sessions that are open stay open until it stops.");
+        terminal.line("A running server requires them within seconds; existing sessions stay open until it stops.");
     }
 
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
@@ -183,7 +182,7 @@ public final class Init implements Runnable {
         }
         sayWhatClientsNeed(terminal, path);
         terminal.line(
-                "Copy each folder to its machine (secrets: mode 600), and start there: stowage serve --dir FOLDER");
+                "Copy each directory to its machine (secrets: mode 600), and start there: stowage serve --dir DIR");
     }
 
     private static void sayWhatClientsNeed(final Terminal terminal, final Path path) {
@@ -192,8 +191,7 @@ public final class Init implements Runnable {
             terminal.line(heading + each.in(path));
             heading = " ".repeat(heading.length());
         }
-        terminal.line(
-                "Each of their machines gets the one file that is named after it, as 'secrets' in its data directory.");
+        terminal.line("Copy each role's file to the machines with that role, as 'secrets' in their data directory.");
     }
 
     private static Map<String, @Nullable Object> clientSecrets(final Path path) {
@@ -206,8 +204,8 @@ public final class Init implements Runnable {
 
     static void refuseExisting(final Path file) {
         if (Files.exists(file)) {
-            throw new ToolException(file
-                    + " exists already and is left as it is; choose another directory with --dir, or move it away");
+            throw new ToolException(
+                    file + " already exists and was not changed; choose another directory with --dir, or move it away");
         }
     }
 }

@@ -76,7 +76,7 @@ final class LateSecrets {
         if (ids.size() != found) {
             throw new ToolException(
                     "all " + ids.size() + " members need the same secrets, and " + path + " holds " + found
-                            + "; name a folder that holds their data directories, or links to them, as member-0 and so on");
+                            + "; name a directory that holds their data directories, or links to them, as member-0 and so on");
         }
         return Secrets.generate(random).withMembers(random, ids);
     }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dump",
         description = {
-            "Print the commands of a journal, one a line, as JSON: position, time, session, name and every field.",
-            "Filters add up: what is printed passes all of them."
+            "Print the commands of a journal as JSON, one per line: position, time, session, name and all fields.",
+            "A command is printed only if it matches all filters."
         })
 final class DumpJournal implements Runnable {
     private static final int PROGRESS_INTERVAL = 1 << 16;
@@ -37,7 +37,7 @@ final class DumpJournal implements Runnable {
             names = "--from",
             paramLabel = "POSITION|TIME",
             converter = PointInLog.Converter.class,
-            description = "Begin behind this position, or at this time, as in 2026-11-27T10:15:00Z.")
+            description = "Start after this position, or at this time, as in 2026-11-27T10:15:00Z.")
     private PointInLog from = PointInLog.START;
 
     @Option(
@@ -59,17 +59,17 @@ final class DumpJournal implements Runnable {
             description = "Only what this chunk sent, or what names it, in a list of chunks too.")
     private long chunk;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many lines.")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of lines.")
     private long limit = Long.MAX_VALUE;
 
-    @Option(names = "--text", description = "Lines for people instead of JSON.")
+    @Option(names = "--text", description = "Print text instead of JSON.")
     private boolean text;
 
     @Override
     public void run() {
         if (em < 0 || chunk < 0 || limit < 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--em, --chunk and --limit take numbers from 0 on; 0 of an id means any");
+                    spec.commandLine(), "--em, --chunk and --limit must not be negative; an id of 0 matches any");
         }
         final Terminal terminal = source.terminal();
         final CommandSchema schema = new CommandSchema();

@@ -25,11 +25,7 @@ final class ExportSnapshot implements Runnable {
     @Mixin
     private ReplayOptions replay = new ReplayOptions();
 
-    @Option(
-            names = "--out",
-            paramLabel = "FILE",
-            required = true,
-            description = "File to write. Must not be there yet.")
+    @Option(names = "--out", paramLabel = "FILE", required = true, description = "File to write. Must not exist.")
     private Path out = Path.of("");
 
     @Override

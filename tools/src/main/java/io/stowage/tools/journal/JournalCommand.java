@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "journal",
         description =
-                "Journals: verify, stat, dump, replay, diff, what-if, explain, export-snapshot. They only read, and work on a running server's"
-                        + " directory too.",
+                "Journals: verify, stat, dump, replay, diff, what-if, explain, export-snapshot. All are read-only, and"
+                        + " also work while the server is running.",
         subcommands = {
             VerifyJournal.class,
             StatJournal.class,

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Rebuilds the state at any point of a journal, and says what it is. */
 @Command(
         name = "replay",
-        description = "Rebuild the state at a position or time, and print where it stands, its hash and its tables.")
+        description = "Rebuild the state at a position or time, and print its position, hash and tables.")
 final class ReplayJournal implements Runnable {
     @Mixin
     private JournalSource source = new JournalSource();
@@ -26,7 +26,7 @@ final class ReplayJournal implements Runnable {
     @Mixin
     private ReplayOptions replay = new ReplayOptions();
 
-    @Option(names = "--from-start", description = "Replay everything, though a snapshot would save the time.")
+    @Option(names = "--from-start", description = "Replay the whole journal, ignoring snapshots.")
     private boolean fromStart;
 
     @Override
@@ -58,7 +58,7 @@ final class ReplayJournal implements Runnable {
         text.append(
                 state.from() == 0
                         ? " from the start of the journal"
-                        : " behind the snapshot at position " + Text.count(state.from()));
+                        : " after the snapshot at position " + Text.count(state.from()));
         text.append("\nstate hash  ").append(HexFormat.of().toHexDigits(engine.stateHash()));
         text.append("\nrows        ");
         rows(engine).forEach((table, rows) -> text.append(rows.equals(0) ? "" : table + " " + rows + "  "));

@@ -19,7 +19,7 @@ final class SnapshotComparison {
             if (each.fault() == null) {
                 ahead.push(each);
             } else {
-                note(each.file().path() + " is damaged, and a start leaves it out: " + each.fault());
+                note(each.file().path() + " is damaged and is skipped at startup: " + each.fault());
             }
         }
     }
@@ -39,8 +39,8 @@ final class SnapshotComparison {
             agreed++;
         } else {
             note(snapshot.file().path()
-                    + " holds another state than the journal gives there: a program that decides otherwise wrote it, or it"
-                    + " is damaged; verify it with the program that wrote it before a server starts here");
+                    + " differs from the state replayed from the journal: it is damaged, or was written by a version with"
+                    + " different rules; verify it with that version before starting a server here");
         }
     }
 

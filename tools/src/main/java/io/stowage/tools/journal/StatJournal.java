@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 /** What a journal holds: files, positions, times, batches, commands, snapshots. */
 @Command(
         name = "stat",
-        description =
-                "What a journal holds: files, positions, times, how many commands a batch, which commands, snapshots.")
+        description = "Summarize a journal: files, positions, times, batch sizes, command types and snapshots.")
 final class StatJournal implements Runnable {
     @Mixin
     private JournalSource source = new JournalSource();
@@ -21,9 +20,7 @@ final class StatJournal implements Runnable {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    @Option(
-            names = "--fast",
-            description = "Only what the headers of the batches tell: without commands, and without checksums.")
+    @Option(names = "--fast", description = "Read only the batch headers; skip commands and checksums.")
     private boolean fast;
 
     @Override

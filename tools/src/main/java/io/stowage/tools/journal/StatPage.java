@@ -130,7 +130,7 @@ final class StatPage implements Page {
         final SnapshotFile newest = snapshots.getFirst();
         return Text.count(snapshots.size()) + "; the newest at position " + Text.count(newest.position()) + ", "
                 + Text.bytes(newest.bytes()) + ", with "
-                + Text.bytes(Math.max(0, stat.lastPosition() - newest.position())) + " of log behind it";
+                + Text.bytes(Math.max(0, stat.lastPosition() - newest.position())) + " of log after it";
     }
 
     private static List<Column<CycleStat>> fileColumns() {

@@ -29,15 +29,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description =
-                "Check every checksum and position, rebuild the state from the journal, compare it with the snapshots, and print its"
-                        + " hash. Status 1 where something is damaged.")
+                "Check every checksum and position, rebuild the state from the journal, compare it with the snapshots,"
+                        + " and print its hash. Exits with 1 if anything is damaged.")
 final class VerifyJournal implements Callable<Integer> {
     private static final long PROGRESS_INTERVAL = 1 << 16;
 
     @Mixin
     private JournalSource source = new JournalSource();
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
@@ -89,8 +89,9 @@ final class VerifyJournal implements Callable<Integer> {
                             + " with the state that the journal gives there");
                 }
                 if (result.tornBytes() > 0) {
-                    terminal.line("a torn tail of " + result.tornBytes()
-                            + " bytes; the next start cuts it off (on a running server it may be the batch at hand)");
+                    terminal.line(
+                            "a torn tail of " + result.tornBytes()
+                                    + " bytes; the next start truncates it (on a running server it may be the batch being written)");
                 }
                 terminal.line(fault == null ? "ok: checksums, positions and every sum of the state agree" : fault);
             }
@@ -112,7 +113,7 @@ final class VerifyJournal implements Callable<Integer> {
             if (engine.position() < reader.position()) {
                 engine.close();
                 throw new ToolException("the journal in " + directory + " begins at position " + reader.position()
-                        + ", and no snapshot behind that can be loaded: no server can start from this"
+                        + ", and no later snapshot can be loaded: no server can start from this"
                         + String.join(
                                 "",
                                 restored.warnings().stream().map("; "::concat).toList())

@@ -124,7 +124,7 @@ public final class NodeCommand extends Group {
     }
 
     /** One node. */
-    @Command(name = "show", description = "Show one node: its place, state, last keepalive, room, and its chunks.")
+    @Command(name = "show", description = "Show one node: location, state, last keepalive, free space and chunks.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -140,12 +140,12 @@ public final class NodeCommand extends Group {
     }
 
     /** Makes a node known. */
-    @Command(name = "register", description = "Make a node known; the same again changes nothing.")
+    @Command(name = "register", description = "Register a node. Idempotent.")
     static final class Register extends ActionCommand {
         @Parameters(paramLabel = "IP", description = "Data IP, the node's identity.")
         private String ip = "";
 
-        @Option(names = "--name", required = true, description = "Host name for people.")
+        @Option(names = "--name", required = true, description = "Host name, for display.")
         private String name = "";
 
         @Option(names = "--zone", required = true, description = "Zone.")
@@ -165,7 +165,7 @@ public final class NodeCommand extends Group {
     }
 
     /** Another name for a node. */
-    @Command(name = "rename", description = "Give a node another host name.")
+    @Command(name = "rename", description = "Change a node's host name.")
     static final class Rename extends ActionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -197,7 +197,7 @@ public final class NodeCommand extends Group {
     }
 
     /** Moves a node. */
-    @Command(name = "move", description = "Move a node with all its chunks to another place.")
+    @Command(name = "move", description = "Move a node and its chunks to another location in the topology.")
     static final class Move extends ActionCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -225,7 +225,7 @@ public final class NodeCommand extends Group {
     /** Maintenance on and off. */
     @Command(
             name = "maintenance",
-            description = "Put a node into maintenance (its chunks get nothing new), or take it out.")
+            description = "Start or end a node's maintenance, during which its chunks receive no new segments.")
     static final class Maintenance extends ActionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -234,13 +234,19 @@ public final class NodeCommand extends Group {
                 index = "1",
                 paramLabel = "on|off",
                 completionCandidates = Candidates.Switch.class,
-                description = "Into maintenance, or out of it.")
+                description = "Start or end maintenance.")
         private String switched = "";
 
-        @Option(names = "--minutes", paramLabel = "N", description = "It ends by itself after so many minutes.")
+        @Option(
+                names = "--minutes",
+                paramLabel = "N",
+                description = "End maintenance automatically after this many minutes.")
         private long minutes;
 
-        @Option(names = "--for", paramLabel = "TIME", description = "It ends by itself after a time, as in 2h.")
+        @Option(
+                names = "--for",
+                paramLabel = "TIME",
+                description = "End maintenance automatically after this time, as in 2h.")
         private @Nullable String lasts;
 
         private long lastsMs;

@@ -78,7 +78,8 @@ final class NodeDrains {
     /** Forgets a node. */
     @Command(
             name = "remove",
-            description = "Remove a node: wait until its chunks are emptied or rebuilt, and forget all.")
+            description =
+                    "Remove a node: wait until its chunks are drained or rebuilt, then unregister them and the node.")
     static final class Remove extends OneNode {
         @Override
         int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
@@ -112,14 +113,14 @@ final class NodeDrains {
     @Command(
             name = "replace",
             description =
-                    "Replace a machine: wait until its chunks are emptied or rebuilt, and forget them. The node keeps"
-                            + " its id, name and place for the new machine at the same address.")
+                    "Replace a machine: wait until its chunks are drained or rebuilt, then unregister them. The new machine"
+                            + " at the same address keeps the node's id, name and location.")
     static final class Replace extends OneNode {
         @Option(
                 names = "--up-to",
                 paramLabel = "CHUNK",
                 description =
-                        "Id of the old machine's newest chunk; later ones stay. Needed where that machine still works.")
+                        "Id of the old machine's newest chunk; newer chunks are kept. Required if the old machine is still running.")
         private @Nullable Integer upTo;
 
         @Override

@@ -16,7 +16,7 @@ public final class HintOptions {
             names = "--redundancy",
             paramLabel = "N|K+M",
             converter = RedundancyConverter.class,
-            description = "Replicas like 3, or an erasure code like 4+2. Default: what the files say, else 3.")
+            description = "Replicas like 3, or an erasure code like 4+2. Default: from the input files, else 3.")
     @Nullable
     Redundancy redundancy;
 
@@ -24,24 +24,22 @@ public final class HintOptions {
             names = "--fill",
             paramLabel = "SHARE",
             converter = FillConverter.class,
-            description = "How full the disks are whose use the files do not tell, like 60%%. Default: empty.")
+            description = "Assumed usage of disks whose usage is not in the files, like 60%%. Default: empty.")
     @Nullable
     Long fillPpm;
 
-    @Option(
-            names = "--one-pool",
-            description = "All disks hold the same data. Default: a pool for each class of disks.")
+    @Option(names = "--one-pool", description = "Treat all disks as one pool. Default: one pool per disk class.")
     boolean isOnePool;
 
     @Option(
             names = "--rack-from",
             paramLabel = "NAME",
             description =
-                    "What tells a node's rack: a bucket type of Ceph, a property of LINSTOR, a heading of a table; or 'none'.")
+                    "Source of a node's rack: a Ceph bucket type, a LINSTOR property, a table heading, or 'none'.")
     @Nullable
     String rackFrom;
 
-    @Option(names = "--zone-from", paramLabel = "NAME", description = "What tells its zone, in the same way.")
+    @Option(names = "--zone-from", paramLabel = "NAME", description = "Source of a node's zone, as for --rack-from.")
     @Nullable
     String zoneFrom;
 
@@ -68,7 +66,7 @@ public final class HintOptions {
     @Nullable
     String usedUnit;
 
-    @Option(names = "--decimal", paramLabel = "point|comma", description = "Table: what stands before decimals.")
+    @Option(names = "--decimal", paramLabel = "point|comma", description = "Table: the decimal separator.")
     Hints.@Nullable DecimalMark decimal;
 
     /** Made by picocli. */

@@ -45,8 +45,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         description = {
-            "Tell how full a cluster is, and what if it grows, is drained or loses a part. Changes nothing.",
-            "It works on a copy of a running server's state, of a data directory's, or on the disks of another system."
+            "Show a cluster's usage, and model growth, drains and failures. Changes nothing.",
+            "Works on a copy of the state of a running server or data directory, or on another system's disk inventory."
         },
         footer = {
             "",
@@ -72,14 +72,14 @@ public final class Plan implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Data directory whose journal is read; its server may run. Default: ask the server.")
+            description = "Data directory whose journal is read; its server may be running. Default: query the server.")
     private @Nullable Path directory;
 
     @Option(
             names = "--of",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of one other system; their kind is found out.")
+            description = "Inventory files of another system; the format is detected.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -99,7 +99,7 @@ public final class Plan implements Callable<Integer> {
     @Mixin
     private ConnectOptions connect = new ConnectOptions();
 
-    @Option(names = "--json", description = "JSON for programs: exact bytes, and each disk that was read.")
+    @Option(names = "--json", description = "Print JSON, with exact bytes and every disk that was read.")
     private boolean json;
 
     /** Made by picocli. */

@@ -20,8 +20,8 @@ public final class WhatIfOptions {
             paramLabel = "WHAT",
             parameterConsumer = Phrase.class,
             description =
-                    "What if this is added: 'rack of 20 nodes', '4 nodes to rack2', '2 nodes with 12x8TB', '2 disks to each node'."
-                            + " Like the existing ones, unless sizes are told. May be repeated.")
+                    "Model added hardware: 'rack of 20 nodes', '4 nodes to rack2', '2 nodes with 12x8TB', '2 disks to each"
+                            + " node'. Sizes default to those of existing hardware. Repeatable.")
     List<String> additions = new ArrayList<>();
 
     @Option(
@@ -29,7 +29,7 @@ public final class WhatIfOptions {
             paramLabel = "NAMES",
             parameterConsumer = Phrase.class,
             description =
-                    "What if these disks, nodes, racks or zones are emptied and taken out: 'n1,n2', 'osd.4', 'rack r1', 'old-*'.")
+                    "Model draining and removing these disks, nodes, racks or zones: 'n1,n2', 'osd.4', 'rack r1', 'old-*'.")
     List<String> drains = new ArrayList<>();
 
     @Option(
@@ -37,7 +37,7 @@ public final class WhatIfOptions {
             paramLabel = "NAMES",
             parameterConsumer = Phrase.class,
             description =
-                    "What if they fail for good, all at once. A plain 'disk', 'node', 'rack' or 'zone' is the one that holds most.")
+                    "Model their permanent, simultaneous failure. A plain 'disk', 'node', 'rack' or 'zone' means the one with the most data.")
     List<String> losses = new ArrayList<>();
 
     @Option(
@@ -45,19 +45,19 @@ public final class WhatIfOptions {
             paramLabel = "RATE",
             parameterConsumer = Phrase.class,
             description =
-                    "Until when the room lasts at this growth, like 2TiB/day: before redundancy where that is known."
-                            + " '2TiB/day raw' is with all copies.")
+                    "Estimate when free space runs out at this growth, like 2TiB/day: user data, if the redundancy is known."
+                            + " '2TiB/day raw' includes all copies.")
     @Nullable
     String growth;
 
-    @Option(names = "--balance", description = "What if the disks are evened out, and nothing else changes.")
+    @Option(names = "--balance", description = "Model a rebalance with no other change.")
     boolean balances;
 
     @Option(
             names = "--speed",
             paramLabel = "RATE",
             parameterConsumer = Phrase.class,
-            description = "What one disk reads and writes for moves, for the estimate of time. Default: 50MiB/s.")
+            description = "Copy bandwidth per disk, for time estimates. Default: 50MiB/s.")
     @Nullable
     String speed;
 

@@ -36,7 +36,7 @@ public final class PoolCommand extends Group {
     }
 
     /** Creates a pool. */
-    @Command(name = "create", description = "Create a storage pool; the same again changes nothing.")
+    @Command(name = "create", description = "Create a storage pool. Idempotent.")
     static final class Create extends ActionCommand {
         @Parameters(paramLabel = "NAME", description = "Name.")
         private String name = "";

@@ -40,8 +40,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "probe",
         description =
-                "Show what this machine is made of: processors, memory, file systems, disks and their health, network"
-                        + " cards.")
+                "Show this machine's hardware: processors, memory, file systems, disks and their health, network cards.")
 public final class Probe implements Runnable {
     private static final double TIMEOUT_MIN_SECONDS = 0.001;
     private static final int TIMEOUT_MAX_SECONDS = 120;
@@ -58,22 +57,22 @@ public final class Probe implements Runnable {
             names = "--latency",
             paramLabel = "DIR",
             description =
-                    "Measure the read latency of the disk of this directory too (8 MiB file, at most 2 seconds); repeat it for"
-                            + " more.")
+                    "Also measure the read latency of this directory's disk (8 MiB file, at most 2 seconds). Repeatable.")
     private List<Path> latencyDirectories = List.of();
 
     @Option(
             names = "--speed",
             paramLabel = "DIR",
             description =
-                    "Measure latency and bandwidth of reads and writes in this directory, once (128 MiB file; keeps"
-                            + " the disk busy for 3 seconds); repeat it for more.")
+                    "Measure read and write latency and bandwidth in this directory, once (128 MiB file; loads the disk for 3"
+                            + " seconds). Repeatable.")
     private List<Path> speedDirectories = List.of();
 
     @Option(
             names = "--advise",
-            description = "Say what costs a server latency here, and what mends it. Reads the server's settings (--dir,"
-                    + " --config); changes nothing.")
+            description =
+                    "Report what adds server latency on this machine, and how to fix it. Reads the server's settings (--dir,"
+                            + " --config); changes nothing.")
     private boolean advise;
 
     @Mixin

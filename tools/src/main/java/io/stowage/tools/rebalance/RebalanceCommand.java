@@ -56,7 +56,7 @@ public final class RebalanceCommand extends Group {
     @Command(
             name = "status",
             description =
-                    "Show why balance runs, waits or has stopped, how far it, spread repair and the drains are, and what was refused.")
+                    "Show why balance is running, waiting or stopped, the progress of balance, spread repair and drains, and refused moves.")
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
@@ -71,7 +71,7 @@ public final class RebalanceCommand extends Group {
             description =
                     "Show what balance would move, how long that takes, and how full the chunks are then. Changes nothing.")
     static final class Preview extends ListCommand {
-        @Option(names = "--all", description = "List all chunks, not only those that give and gain the most.")
+        @Option(names = "--all", description = "List all chunks, not only those that change the most.")
         private boolean all;
 
         @Override
@@ -84,7 +84,7 @@ public final class RebalanceCommand extends Group {
     /** Stops it. */
     @Command(
             name = "pause",
-            description = "Begin no more moves for balance or spread repair. Drains and rebuilds go on.")
+            description = "Start no new moves for balance or spread repair. Drains and rebuilds continue.")
     static final class Pause extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
@@ -216,7 +216,7 @@ public final class RebalanceCommand extends Group {
     @Command(
             name = "exclude",
             description =
-                    "Leave chunks out of balance: of nodes and racks, those that they have now. New data, rebuilds and drains still use them.")
+                    "Exclude chunks from balance; for nodes and racks, their current chunks. New data, rebuilds and drains still use them.")
     static final class Exclude extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {
@@ -225,7 +225,7 @@ public final class RebalanceCommand extends Group {
     }
 
     /** Takes them in again. */
-    @Command(name = "include", description = "Take chunks that were left out into balance again.")
+    @Command(name = "include", description = "Include excluded chunks in balance again.")
     static final class Include extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {

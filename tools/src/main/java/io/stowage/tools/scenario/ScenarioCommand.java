@@ -30,9 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "scenario",
         description =
-                "Run a scenario: a file of JSON lines (commands, ticks, expectations), on a fresh engine in this process, or with"
-                        + " --connect on a running server. Prints one JSON reply a line; ends with status 1 at the first"
-                        + " 'expect' that fails.")
+                "Run a scenario, a file of JSON lines (commands, ticks, expectations), on a new in-process engine, or"
+                        + " with --connect on a running server. Prints one JSON reply per line; exits with 1 at the first failed 'expect'.")
 public final class ScenarioCommand implements Runnable {
     private static final String STANDARD_INPUT = "-";
 
@@ -44,7 +43,7 @@ public final class ScenarioCommand implements Runnable {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "The scenario; '-' answers each line of standard input at once, for other programs.")
+            description = "Scenario file; '-' reads standard input and answers each line immediately.")
     private String file = STANDARD_INPUT;
 
     /** Made by picocli. */

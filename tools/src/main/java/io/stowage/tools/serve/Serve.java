@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "serve",
         description = {
-            "Run a server, until Ctrl-C. Its log goes to standard error.",
-            "Where the configuration names the members of a cluster (cluster.members), it is one of them."
+            "Run a server until Ctrl-C. Logs to standard error.",
+            "If cluster.members is set, the server runs as a member of that cluster."
         })
 public final class Serve implements Runnable {
     /** Between two looks whether the server has stopped by itself. */
@@ -45,16 +45,16 @@ public final class Serve implements Runnable {
             paramLabel = "EM",
             split = ",",
             description = {
-                "The cluster exists, but its state is lost, and the directory is empty: ids of its extent managers.",
-                "Nothing is placed until each has reported or was removed. Needs the cluster's UUID (stowage init --cluster).",
-                "Settings and pools have to be made again: docs/operating/backup.md."
+                "Restart a cluster whose state is lost, in an empty directory. Takes the ids of its extent managers.",
+                "Nothing is placed until each has reported or is removed. Needs the cluster's UUID (stowage init --cluster).",
+                "Settings and pools must be recreated: see docs/operating/backup.md."
             })
     private int[] afresh = {};
 
     @Option(
             names = "--member",
             paramLabel = "N",
-            description = "Which of the cluster's members this is. Default: that of the configuration.")
+            description = "Member number of this server. Default: cluster.member in the configuration.")
     private @Nullable Integer member;
 
     /** Made by picocli. */
@@ -99,7 +99,7 @@ public final class Serve implements Runnable {
 
     private void serveAsMember(final Settings settings, final Path directory) {
         if (afresh.length > 0) {
-            throw new ParameterException(spec.commandLine(), "--afresh is for a server that stands alone");
+            throw new ParameterException(spec.commandLine(), "--afresh applies only to a standalone server");
         }
         NameLookups.keepShortly();
         final Terminal terminal = Invocation.of(spec).terminal();
@@ -119,8 +119,8 @@ public final class Serve implements Runnable {
             }
             final String movedTo = server.movedTo();
             if (movedTo != null) {
-                terminal.line("member " + server.memberId() + " has moved to " + movedTo
-                        + " by the member list, and ends here; there: stowage cluster replace-member "
+                terminal.line("the member list moved member " + server.memberId() + " to " + movedTo
+                        + ", so it stops here; on the new host, run: stowage cluster replace-member "
                         + server.memberId());
             }
         }

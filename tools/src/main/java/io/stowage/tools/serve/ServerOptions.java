@@ -28,10 +28,10 @@ public final class ServerOptions {
     @Option(
             names = {"-p", "--port"},
             paramLabel = "PORT",
-            description = "UDP port; 0: any that is free. Default: that of the configuration, 5707.")
+            description = "UDP port; 0 picks a free port. Default: from the configuration, else 5707.")
     private @Nullable Integer port;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Stop by itself after so many seconds.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
     /** Made by picocli. */

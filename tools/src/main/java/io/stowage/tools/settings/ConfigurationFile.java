@@ -18,11 +18,11 @@ public final class ConfigurationFile {
     public static String text(final Map<Key, String> values) {
         final Map<Key, String> left = new HashMap<>(values);
         final StringBuilder file = new StringBuilder("""
-                # Configuration of Stowage, in HOCON. Every key is here at its default; take away the # to change one.
-                # Stronger than this file: environment variables (STOWAGE_SERVER_ENDPOINT for server.endpoint), and on the
-                # command line -D server.endpoint=... What the whole cluster must agree on is not here: see
+                # Configuration of Stowage, in HOCON. Every key is listed with its default; uncomment a key to change it.
+                # Environment variables (STOWAGE_SERVER_ENDPOINT for server.endpoint) and -D server.endpoint=... on the
+                # command line override this file. Cluster settings are stored in the log instead: see
                 # 'stowage config show' and 'stowage config set'.
-                # Sizes and times have units: 256MiB, 15s, 5min. Without one they count bytes and milliseconds.
+                # Sizes and times have units: 256MiB, 15s, 5min. The default units are bytes and milliseconds.
                 """);
         String section = "";
         for (final Key key : Key.values()) {

@@ -31,7 +31,7 @@ public final class DataDirectory {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it is there.")
+            description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it exists.")
     private @Nullable Path configuration;
 
     /** Made by picocli. */

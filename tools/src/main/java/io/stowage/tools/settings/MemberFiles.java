@@ -104,8 +104,8 @@ public final class MemberFiles {
     }
 
     private static void refuse(final Path existing) {
-        throw new ToolException(existing
-                + " exists already and is left as it is; choose another directory with --dir, or move it away");
+        throw new ToolException(
+                existing + " already exists and was not changed; choose another directory with --dir, or move it away");
     }
 
     /** Data directory of a member below a common folder: path, whether it is there or not. */

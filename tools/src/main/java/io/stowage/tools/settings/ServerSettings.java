@@ -81,7 +81,7 @@ public final class ServerSettings {
                 CpuSet.parse(cpus);
             }
         } catch (final IllegalArgumentException e) {
-            throw settings.bad(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is no list of CPUs"));
+            throw settings.bad(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
         }
         return config;
     }
@@ -115,8 +115,8 @@ public final class ServerSettings {
         } catch (final NumberFormatException notANumber) {
             throw settings.bad(
                     Key.CLUSTER_MEMBER,
-                    "say which of the members " + settings.string(Key.CLUSTER_MEMBERS)
-                            + " this is: its number, here or by --member");
+                    "specify which of the members " + settings.string(Key.CLUSTER_MEMBERS)
+                            + " this is: set its number here or with --member");
         }
     }
 

@@ -27,9 +27,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sim",
         description =
-                "Simulate a cluster under faults, in one thread and in virtual time: the real engine, codecs and client protocols"
-                        + " over a network that delays, loses, doubles and cuts, with crashes of everything. After every step the laws of"
-                        + " space are checked against the truth and a naive model. One seed, one history. Status 1 where a law is broken.")
+                "Simulate a cluster under faults, deterministically and in virtual time. The real engine, codecs and"
+                        + " client protocols run with process crashes and a network that delays, drops, duplicates and partitions."
+                        + " After every step, the space invariants are checked against the true state and a reference model. Exits"
+                        + " with 1 if an invariant is violated.")
 public final class Sim implements Callable<Integer> {
     private static final int STEPS = 20_000;
     private static final int STEPS_MAX = 100_000_000;
@@ -44,14 +45,15 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of all that varies, the first one of a swarm. Default: a fresh one, which is printed.")
+            description = "Random seed; with --swarm, the first seed. Default: a new one, which is printed.")
     private @Nullable Long seed;
 
     @Option(
             names = "--seeds",
             paramLabel = "FROM..TO",
             converter = SeedRange.Converter.class,
-            description = "All seeds of a range, or so many from 1 on, one simulation a thread; prints the totals.")
+            description =
+                    "Run a range of seeds, or this many starting at 1, one simulation per thread; prints the totals.")
     private @Nullable SeedRange seeds;
 
     @Option(
@@ -59,7 +61,7 @@ public final class Sim implements Callable<Integer> {
             paramLabel = "MINUTES",
             converter = OptionFigures.Minutes.class,
             description =
-                    "Seed after seed until the time is over or Ctrl-C, one simulation a thread; prints the totals.")
+                    "Run consecutive seeds until the time is up or Ctrl-C, one simulation per thread; prints the totals.")
     private @Nullable Double swarmMinutes;
 
     @Option(
@@ -71,21 +73,21 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--disks",
             description =
-                    "Histories of another kind: disks are replaced, swapped, moved and cloned, nodes renumbered, older"
-                            + " copies of the state put back. No segment may be looked for on the wrong disk.")
+                    "Simulate disk identity instead: disks are replaced, swapped, moved and cloned, nodes renumbered, and old"
+                            + " backups restored. Checks that no segment is attributed to the wrong disk.")
     private boolean disks;
 
     @Option(
             names = "--safety",
             description =
-                    "Histories of what the data survives: extent managers report their spread and answer stop checks."
-                            + " No survival claim may exceed the truth, and no stop check may say yes wrongly.")
+                    "Simulate data safety instead: extent managers report their spread and answer stop checks. Checks that"
+                            + " fault tolerance is never overstated and no unsafe stop is approved.")
     private boolean safety;
 
     @Option(
             names = "--chunks",
             paramLabel = "N",
-            description = "Chunks, two a node. Default: 10; with --safety 18, one to three a node.")
+            description = "Chunks, two per node. Default: 10; with --safety 18, one to three per node.")
     private int chunks = SimulationOptions.CHUNKS;
 
     @Option(names = "--ems", paramLabel = "N", description = "Extent managers. Default: 3.")
@@ -94,28 +96,27 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--without",
             paramLabel = "FAULT",
-            description = "A kind of fault that never happens, as the totals name it; repeat it for more.")
+            description = "Disable a kind of fault, by its name in the totals. Repeatable.")
     private List<String> without = List.of();
 
     @Option(
             names = "--mistake",
             paramLabel = "NAME",
             description =
-                    "Something that the world does wrong on purpose, to see that the checks can fail; a wrong name"
-                            + " lists them all.")
+                    "Inject a deliberate mistake to verify that the checks can fail. An unknown name lists all mistakes.")
     private Mistake mistake = Mistake.NONE;
 
     @Option(
             names = "--mutations",
             description =
-                    "Put faults into the engine on purpose, one after the other, and see within how many seeds (--seeds,"
-                            + " default: 200) the simulator finds each; prints a table. Status 1 where one is not found.")
+                    "Inject faults into the engine one at a time, and print how many seeds (--seeds, default: 200) it takes"
+                            + " to detect each. Exits with 1 if one is not detected.")
     private boolean mutations;
 
     @Option(
             names = "--fault",
             paramLabel = "NAME",
-            description = "The same with one of these faults, by the name that the table has; shrinks what it breaks.")
+            description = "Inject one of these faults, by its name in the table, and shrink the failure.")
     private @Nullable String fault;
 
     @Option(
@@ -126,10 +127,10 @@ public final class Sim implements Callable<Integer> {
             description = "Look for the shortest run and the shortest scenario that show the first failure (default).")
     private boolean shrinks = true;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Simulations at once. Default: one a processor.")
+    @Option(names = "--threads", paramLabel = "N", description = "Parallel simulations. Default: one per processor.")
     private @Nullable Integer threads;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */

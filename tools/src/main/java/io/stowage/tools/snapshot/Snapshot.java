@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
         description = "Save the state in the data directory, so that the next start has less to replay.",
         footer = {
             "",
-            "Made from the journal by this process: a running server is not stopped for a moment. A server makes",
-            "snapshots by itself too (snapshot.interval-bytes in the configuration)."
+            "This process builds the snapshot from the journal, so a running server is not paused. A server also takes",
+            "snapshots automatically (snapshot.interval-bytes in the configuration)."
         })
 public final class Snapshot implements Runnable {
     @Spec
@@ -34,7 +34,7 @@ public final class Snapshot implements Runnable {
     @Mixin
     private DataDirectory dataDirectory = new DataDirectory();
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */

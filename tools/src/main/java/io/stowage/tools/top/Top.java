@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "top",
         description = {
-            "Watch the whole cluster: what is wrong, its load, its recovery, and the worst nodes and chunks first.",
-            "Needs no keys; Ctrl-C ends it. Without a screen it shows one page."
+            "Show a live view of the cluster: problems, load, recovery, and the worst nodes and chunks first.",
+            "Not interactive; Ctrl-C exits. Prints one page if the output is not a terminal."
         })
 public final class Top extends ClientCommand {
     private static final double REDRAW_SECONDS = 2;

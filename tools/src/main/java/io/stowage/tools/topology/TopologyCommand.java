@@ -43,8 +43,8 @@ public final class TopologyCommand extends Group {
     @Command(
             name = "show",
             description = {
-                "Show zones, racks, bricks, nodes and chunks as a tree, sorted by name, with what they have and hold.",
-                "Options that choose rows choose chunks here, and the sums are theirs. --sort puts those into order that stand below the same place."
+                "Show zones, racks, bricks, nodes and chunks as a tree, sorted by name, with capacity and usage.",
+                "Filters select chunks, and totals cover only those chunks. --sort orders entries that have the same parent."
             })
     static final class Show extends ListCommand {
         /** More lines than anybody reads on a screen. */
@@ -54,7 +54,7 @@ public final class TopologyCommand extends Group {
                 names = "--depth",
                 paramLabel = "LEVEL",
                 description =
-                        "Down to: ${COMPLETION-CANDIDATES}. Default: CHUNK; on a screen less where that is more than "
+                        "Lowest level to show: ${COMPLETION-CANDIDATES}. Default: CHUNK; on a terminal, a higher level if that exceeds "
                                 + MANY + " lines.")
         private @Nullable Depth depth;
 

@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Write settings, pools, nodes, chunks with their ids, and what each extent manager holds, as lines of JSON.",
-            "The server may run. 'stowage import' makes a new data directory of them, also of lines that you wrote yourself."
+            "Export settings, pools, nodes, chunks with their ids, and each extent manager's usage as JSON lines.",
+            "The server may be running. 'stowage import' creates a data directory from this format."
         })
 public final class Export implements Runnable {
     private static final String DEFAULT_POOL = "default";

@@ -43,8 +43,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "import",
         description = {
-            "Make a new data directory of pools, nodes, chunks with their ids, and what each extent manager holds.",
-            "FILE has a line of JSON for each, as 'stowage export' writes them and docs/reference/commands.md tells."
+            "Create a data directory from a list of pools, nodes, chunks with their ids, and each extent manager's usage.",
+            "FILE contains JSON lines, as written by 'stowage export' and described in docs/reference/commands.md."
         },
         footer = {
             "",
@@ -66,10 +66,10 @@ public final class Import implements Runnable {
     @Option(
             names = "--cluster",
             paramLabel = "UUID",
-            description = "The cluster that it is of. Default: that of the configuration, else a new one.")
+            description = "Cluster UUID. Default: from the configuration, else a new one.")
     private @Nullable UUID clusterId;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Made by picocli. */
@@ -196,7 +196,7 @@ public final class Import implements Runnable {
         try {
             return JSON.readTree(line);
         } catch (final JacksonException e) {
-            throw new ToolException(file + ", line " + number + ": it is no JSON (" + e.getOriginalMessage() + ")", e);
+            throw new ToolException(file + ", line " + number + ": invalid JSON (" + e.getOriginalMessage() + ")", e);
         }
     }
 

@@ -31,13 +31,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description =
-                "Run a server and this machine's agent in one, until Ctrl-C: the disks of this machine become chunks, and a live"
-                        + " view shows them. The first command on a new machine.",
+                "Run a server and an agent in one process until Ctrl-C, with this machine's disks as chunks and a live"
+                        + " view. Start here on a new machine.",
         footer = {
             "",
             "A fresh cluster of one node gets MIN_SPREAD = CHUNK, so that replicas may share the node. Before a second node joins:",
             "  stowage config set MIN_SPREAD NODE",
-            "Where its chunks are small, it gets smaller extents as well (EXTENT_BYTES)."
+            "If its chunks are small, it also gets smaller extents (EXTENT_BYTES)."
         })
 public final class Up implements Runnable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -52,7 +52,7 @@ public final class Up implements Runnable {
     @Mixin
     private AgentOptions agentOptions = new AgentOptions();
 
-    @Option(names = "--no-view", description = "No live view; only what happens at start and end.")
+    @Option(names = "--no-view", description = "Print only startup and shutdown messages, without the live view.")
     private boolean noView;
 
     /** Made by picocli. */
@@ -86,7 +86,7 @@ public final class Up implements Runnable {
                 }
             }
             final var summary = server.summary();
-            terminal.line("Stopped in order" + (summary == null ? "" : " at position " + Text.count(summary.position()))
+            terminal.line("Stopped cleanly" + (summary == null ? "" : " at position " + Text.count(summary.position()))
                     + "; the journal in " + directory + " keeps everything");
             terminal.flush();
         }
@@ -123,7 +123,7 @@ public final class Up implements Runnable {
             running.idle(agent.poll() + operator.poll());
             Serve.requireSound(server);
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new ToolException("the chunks of this machine were not taken within "
+                throw new ToolException("the chunks of this machine were not accepted within "
                         + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " s ("
                         + agent.chunks().getFirst().trouble() + "); see " + LOG + " in the data directory");
             }

@@ -59,9 +59,9 @@ class ConditionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            STATE      | 'STATE' is no condition; write it like STATE=LOST or 'FULL>80%'
-            STATE=     | 'STATE=' is no condition; write it like STATE=LOST or 'FULL>80%'
-            STATE>LOST | 'STATE' has words; write 'STATE=LOST'
+            STATE      | 'STATE' is not a condition; write it like STATE=LOST or 'FULL>80%'
+            STATE=     | 'STATE=' is not a condition; write it like STATE=LOST or 'FULL>80%'
+            STATE>LOST | 'STATE' is a text column; write 'STATE=LOST'
             FULL>80    | '80' cannot be used: it has no unit; write 80 %
             HEARD>5    | '5' cannot be used: it has no unit; write 5 min
             THICK USED>2 | '2' cannot be used: it has no unit; write 2 TiB

@@ -33,7 +33,7 @@ class ClusterSnapshotTest {
             member.fill();
 
             for (final Future<String> told : operators.invokeAll(Collections.nCopies(COMMANDS, command))) {
-                assertThat(told.get()).contains("and the leader has");
+                assertThat(told.get()).contains("completed on the leader");
             }
         }
     }

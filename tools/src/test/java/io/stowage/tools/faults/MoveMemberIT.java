@@ -63,7 +63,7 @@ class MoveMemberIT {
         load.during(fleet.process(moved)::isAlive);
         assertThat(fleet.process(moved).awaitExit()).as(fleet.said()).isZero();
         assertThat(fleet.process(moved).output())
-                .anyMatch(line -> line.contains("member " + moved + " has moved to " + NEW_ADDRESS));
+                .anyMatch(line -> line.contains("moved member " + moved + " to " + NEW_ADDRESS));
         assertThat(fleet.awaitLeader()).isNotEqualTo(moved);
         System.out.println((load.acknowledged() - before) + " requests acknowledged until member " + moved
                 + ", which led, had stopped by itself");

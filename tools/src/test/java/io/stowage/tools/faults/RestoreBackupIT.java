@@ -74,7 +74,7 @@ class RestoreBackupIT {
         load.during(refused::isAlive);
         assertThat(refused.awaitExit()).isEqualTo(1);
         assertThat(String.join("\n", refused.output()))
-                .contains("the members refuse to be copied", "name the file with the secrets of this cluster");
+                .contains("the members refused the copy", "pass this cluster's secrets file");
     }
 
     private static ServerProcess backup(final MemberFleet fleet, final Path to) {

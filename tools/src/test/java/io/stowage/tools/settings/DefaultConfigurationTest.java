@@ -15,7 +15,12 @@ import org.junit.jupiter.api.Test;
 class DefaultConfigurationTest {
     @Test
     void shouldShipTheFileThatTheProgramWrites() throws IOException {
-        assertThat(Files.readString(Path.of("src", "main", "conf", "stowage.conf")))
+        final Path shipped = Path.of("src", "main", "conf", "stowage.conf");
+        if (System.getenv("WRITE_REFERENCE") != null) {
+            Files.writeString(shipped, ConfigurationFile.text(Map.of()));
+        }
+        assertThat(Files.readString(shipped))
+                .as("run this test with WRITE_REFERENCE=yes to regenerate stowage.conf")
                 .isEqualTo(ConfigurationFile.text(Map.of()));
     }
 

@@ -97,7 +97,7 @@ class SettingsTest {
                         + ":1: there is no key 'server.endpont'; the nearest one is 'server.endpoint'");
         assertThatThrownBy(() -> load("", Map.of("STOWAGE_SERVER_ENDPOIN", "x"), Map.of(), Map.of()))
                 .isInstanceOf(ToolException.class)
-                .hasMessage("environment: no key belongs to the variable STOWAGE_SERVER_ENDPOIN; the nearest one is"
+                .hasMessage("environment: the variable STOWAGE_SERVER_ENDPOIN matches no setting; the nearest one is"
                         + " STOWAGE_SERVER_ENDPOINT");
         assertThatThrownBy(() -> load("", Map.of(), Map.of("stowage.limits.node", "1"), Map.of()))
                 .isInstanceOf(ToolException.class)
@@ -270,7 +270,7 @@ class SettingsTest {
         assertThat(Stream.of(Key.values()).filter(settings::isTold)).containsExactly(Key.AGENT_FIRST_PORT);
         assertThat(settings.count(Key.AGENT_FIRST_PORT)).isEqualTo(10_300);
         assertThatThrownBy(() -> load("", Map.of("STOWAGE_PORT", "5707"), Map.of(), Map.of()))
-                .hasMessageStartingWith("environment: no key belongs to the variable STOWAGE_PORT;");
+                .hasMessageStartingWith("environment: the variable STOWAGE_PORT matches no setting;");
     }
 
     private Settings load(

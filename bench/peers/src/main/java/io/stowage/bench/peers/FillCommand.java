@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "fill",
         mixinStandardHelpOptions = true,
-        description = "How evenly an empty cluster fills up, and what new chunks get afterwards.")
+        description = "Measure how evenly an empty cluster fills, and how much data new chunks receive afterwards.")
 final class FillCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -35,13 +35,13 @@ final class FillCommand implements Callable<Integer> {
             names = "--refresh-every",
             defaultValue = "1",
             description =
-                    "The policy learns the new usage after so many decisions; 1 is at once (default: ${DEFAULT-VALUE}).")
+                    "Refresh the policy's usage data after this many decisions (default: ${DEFAULT-VALUE}).")
     private int refreshEvery;
 
     @Option(
             names = "--limit-seconds",
             defaultValue = "110",
-            description = "The fill ends after that where it is (default: ${DEFAULT-VALUE}).")
+            description = "Stop filling after this many seconds (default: ${DEFAULT-VALUE}).")
     private int limitSeconds;
 
     FillCommand() {}

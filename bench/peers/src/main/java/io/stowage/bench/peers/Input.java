@@ -9,16 +9,16 @@ final class Input {
             names = "--cluster",
             required = true,
             description =
-                    "File with a chunk a line: index, zone, rack, node, capacityBytes, fullRank, separated by tabs.")
+                    "File with one chunk per line: index, zone, rack, node, capacityBytes, fullRank, separated by tabs.")
     private Path file = Path.of("");
 
-    @Option(names = "--peer", required = true, description = "One of those that 'list' prints.")
+    @Option(names = "--peer", required = true, description = "Policy to measure, as printed by 'list'.")
     private String peer = "";
 
     @Option(
             names = "--seed",
             defaultValue = "1",
-            description = "Of what this program draws (default: ${DEFAULT-VALUE}).")
+            description = "Random seed (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     Input() {}

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code list}: which policies there are. */
-@Command(name = "list", mixinStandardHelpOptions = true, description = "Which policies there are.")
+@Command(name = "list", mixinStandardHelpOptions = true, description = "List the policies.")
 final class ListCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

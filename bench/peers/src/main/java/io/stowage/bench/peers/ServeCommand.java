@@ -19,20 +19,20 @@ import picocli.CommandLine.Spec;
         name = "serve",
         mixinStandardHelpOptions = true,
         description =
-                "Runs a service with its log, and takes a turn for each line 'CLIENTS BLOCKS NANOSECONDS' of the input.")
+                "Run a service with its log, and measure one round for each input line 'CLIENTS BLOCKS NANOSECONDS'.")
 final class ServeCommand implements Callable<Integer> {
     private static final Pattern TURN = Pattern.compile("([1-9]\\d{0,2}) ([1-9]\\d{0,3}) (\\d{1,18})");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--cluster", required = true, description = "File with a chunk a line, as for 'time'.")
+    @Option(names = "--cluster", required = true, description = "File with one chunk per line, as for 'time'.")
     private Path cluster = Path.of("");
 
     @Option(names = "--peer", required = true, description = "hdfs-namenode or ozone-scm.")
     private String peer = "";
 
-    @Option(names = "--directory", required = true, description = "For its log; must not exist yet.")
+    @Option(names = "--directory", required = true, description = "Directory for the service's log; must not exist.")
     private Path directory = Path.of("");
 
     ServeCommand() {}

@@ -28,7 +28,7 @@ final class TimeCommand implements Callable<Integer> {
     @Option(
             names = "--decisions",
             defaultValue = "20000",
-            description = "In a batch, at most; a slow policy makes fewer (default: ${DEFAULT-VALUE}).")
+            description = "Maximum decisions per batch; a slow policy makes fewer (default: ${DEFAULT-VALUE}).")
     private int decisions;
 
     @Option(names = "--batches", defaultValue = "10", description = "Batches (default: ${DEFAULT-VALUE}).")
@@ -37,13 +37,13 @@ final class TimeCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up-seconds",
             defaultValue = "3",
-            description = "Of the processor, at least, to warm the policy up (default: ${DEFAULT-VALUE}).")
+            description = "Minimum CPU seconds of warm-up (default: ${DEFAULT-VALUE}).")
     private double warmUpSeconds;
 
     @Option(
             names = "--measure-seconds",
             defaultValue = "5",
-            description = "That all batches last together, about (default: ${DEFAULT-VALUE}).")
+            description = "Approximate total duration of all batches (default: ${DEFAULT-VALUE}).")
     private double measureSeconds;
 
     TimeCommand() {}

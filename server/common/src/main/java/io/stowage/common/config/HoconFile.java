@@ -72,7 +72,7 @@ final class HoconFile {
             return "; the quotes in that line are typographic, write \"";
         }
         return String.valueOf(malformed.getMessage()).contains("Key '")
-                ? "; a value with a comma stands in quotes"
+                ? "; put a value that contains a comma in quotes"
                 : "";
     }
 

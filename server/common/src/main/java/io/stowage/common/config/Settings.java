@@ -315,7 +315,7 @@ public final class Settings {
 
     private static ToolException unknownVariable(final String variable) {
         final List<String> known = Stream.of(Key.values()).map(Key::variable).toList();
-        return new ToolException("environment: no key belongs to the variable " + variable + "; the nearest one is "
+        return new ToolException("environment: the variable " + variable + " matches no setting; the nearest one is "
                 + NearestName.of(variable, known));
     }
 

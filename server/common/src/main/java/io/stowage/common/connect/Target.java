@@ -59,8 +59,8 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
     public static Target tls(final String told, final Path directory) {
         if (ServerChannel.isCluster(told) || told.equals(IPC) || told.startsWith("aeron:")) {
             throw new ToolException(
-                    "'" + told + "' is not reached over TLS; name the tls.endpoint of the server, or those"
-                            + " of all members, as in --connect host0,host1,host2");
+                    "'" + told
+                            + "' is not a TLS endpoint; give the tls.endpoint of the server, or those of all members, as in --connect host0,host1,host2");
         }
         final String doors = Arrays.stream(
                         told.strip().replaceFirst("(?i)^tls:", "").split("\\s*[,;\\s]\\s*"))

@@ -82,7 +82,7 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
                             json(mine),
                             "otherEntry",
                             json(theirs)),
-                    "the journals part behind position " + Text.count(equalPosition) + ", after "
+                    "the journals diverge after position " + Text.count(equalPosition) + ", after "
                             + Text.count(equalEntries) + " equal entries" + since() + ": the next one differs in "
                             + String.join(", ", what) + "\n\n" + one + "\n" + text(mine) + "\n\n" + other + "\n"
                             + text(theirs));
@@ -92,7 +92,7 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
             return new ComparisonPage(
                     true,
                     Json.object("difference", "states", "position", entry.position(), "entry", json(entry)),
-                    "the journals are the same, but the states part at position " + Text.count(entry.position())
+                    "the journals are the same, but the states diverge at position " + Text.count(entry.position())
                             + ", with this entry:\n\n" + text(entry)
                             + "\n\nThe same log gives the same state with the same limits and the same version: compare"
                             + " limits.* in the two configurations");

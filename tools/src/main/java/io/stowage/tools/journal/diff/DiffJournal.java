@@ -31,10 +31,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "diff",
         description = {
-            "Show what changed in the state between two positions or times: settings, nodes, chunks, extent managers,"
-                    + " every term of space, and the commands in between.",
-            "With --other: find the first position at which two journals, or the states that they give, differ. Status 1"
-                    + " where they do."
+            "Show what changed between two positions or times: settings, nodes, chunks, extent managers, space"
+                    + " accounting, and the commands in between.",
+            "With --other: find the first position at which two journals or their states differ. Exits with 1 if they differ."
         })
 public final class DiffJournal implements Callable<Integer> {
     @Spec
@@ -48,7 +47,7 @@ public final class DiffJournal implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FROM",
             converter = PointInLog.Converter.class,
-            description = "Position or time before: the state after the last entry up to it; 0 is the empty state.")
+            description = "Earlier position or time: the state after the last entry up to it; 0 is the empty state.")
     private @Nullable PointInLog from;
 
     @Parameters(
@@ -56,7 +55,7 @@ public final class DiffJournal implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "TO",
             converter = PointInLog.Converter.class,
-            description = "Position or time after. Default: the end of the journal.")
+            description = "Later position or time. Default: the end of the journal.")
     private PointInLog to = PointInLog.END;
 
     @Option(names = "--other", paramLabel = "DIR", description = "Data directory of another member of the cluster.")
@@ -66,10 +65,10 @@ public final class DiffJournal implements Callable<Integer> {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description = "At most so many rows of each kind, for people. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum rows of each kind in text output. Default: ${DEFAULT-VALUE}.")
     private int limit;
 
-    @Option(names = "--json", description = "JSON for programs: exact bytes, times in milliseconds since 1970.")
+    @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
     /** Made by picocli. */

@@ -118,7 +118,7 @@ final class StateDifference implements Page {
                             look.hasColour()));
         }
         if (changes.isEmpty()) {
-            text.append("\n\nnothing changed but when chunks and extent managers were heard last");
+            text.append("\n\nnothing changed except the last contact times of chunks and extent managers");
         }
         for (final StateListing.Kind kind : StateListing.Kind.values()) {
             if (!of(kind).isEmpty()) {

@@ -42,7 +42,7 @@ public record PointInLog(long position, long timestampMs) {
         @Override
         public Long convert(final String text) {
             if (!isPosition(text)) {
-                throw new TypeConversionException("'" + text + "' is no position");
+                throw new TypeConversionException("'" + text + "' is not a position");
             }
             return position(text);
         }

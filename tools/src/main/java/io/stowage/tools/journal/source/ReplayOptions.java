@@ -15,7 +15,7 @@ public final class ReplayOptions {
                     "End with the last entry up to this position, or time as in 2026-11-27T10:15:00Z. Default: all.")
     private PointInLog to = PointInLog.END;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** Rebuilds it; to be closed. */

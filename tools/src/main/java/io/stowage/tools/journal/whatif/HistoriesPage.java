@@ -154,10 +154,10 @@ final class HistoriesPage implements Page {
     private String parting() {
         final Parting parting = both.parting();
         if (parting == null) {
-            return "part      nowhere: every command was answered alike"
+            return "diverges  nowhere: every command got the same reply"
                     + (both.engine().stateHash() == both.other().stateHash() ? ", and the states are the same" : "");
         }
-        return "part      at position " + Text.count(parting.entry().position()) + ", "
+        return "diverges  at position " + Text.count(parting.entry().position()) + ", "
                 + Instant.ofEpochMilli(parting.entry().timestampMs()) + ", with command "
                 + Text.count(parting.number())
                 + "\n          " + cut(command(parting))
@@ -281,7 +281,7 @@ final class HistoriesPage implements Page {
         final List<String> notes = new ArrayList<>();
         if (both.undone() > 0) {
             notes.add(Text.count(both.undone(), "'config set'")
-                    + " of the same settings in the history left out: what --set says holds to the end");
+                    + " of the same settings in the history skipped: --set applies to the end");
         }
         if (partners.missing().segments() > 0) {
             notes.add(partners.missing().text()
@@ -298,7 +298,7 @@ final class HistoriesPage implements Page {
         }
         if (both.translator().leftOut() > 0) {
             notes.add(Text.count(both.translator().leftOut(), "command")
-                    + " that tell of segments (reports, deltas, give-backs) left out: the history refused them too");
+                    + " about segments (reports, deltas, releases) skipped: the recorded history refused them too");
         }
         return notes;
     }

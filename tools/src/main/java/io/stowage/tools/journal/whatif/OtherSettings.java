@@ -50,8 +50,8 @@ final class OtherSettings {
         }
         final ConfigKey key = ClusterSetting.key(name);
         if (FIXED.contains(key)) {
-            throw new ToolException(key + " cannot be changed in a history: its reports and give-backs are counted in"
-                    + " the size that was");
+            throw new ToolException(
+                    key + " cannot be changed in a replay: the recorded reports and releases use the original size");
         }
         final long value = ClusterSetting.value(key, text);
         final Setting setting = Setting.ofCode(key.value());

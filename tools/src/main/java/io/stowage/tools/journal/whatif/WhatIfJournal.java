@@ -31,12 +31,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "what-if",
         description = {
-            "Run the same history under another configuration, and show both side by side: fill, what was granted and"
-                    + " refused, repositions, spread, and the first command that was answered differently.",
-            "How to read it: clients are not played again. They ask what they asked, in the same order and at the same"
-                    + " time; what they later tell of their segments (reports, give-backs, measurements) is told of the"
-                    + " places where the other history has them. A client that was refused here and not there would have"
-                    + " done something else from then on: that, no journal knows.",
+            "Replay the journal with different settings, and compare both runs: usage, grants and refusals,"
+                    + " repositions, spread, and the first command with a different reply.",
+            "Clients are not simulated. Their recorded requests are replayed in the same order and at the same times,"
+                    + " and their reports, releases and measurements are mapped to the new placement. The journal cannot show"
+                    + " how a client would have reacted to a different reply.",
         })
 public final class WhatIfJournal implements Runnable {
     private static final int SAMPLES = 10;
@@ -53,8 +52,8 @@ public final class WhatIfJournal implements Runnable {
             required = true,
             paramLabel = "KEY=VALUE",
             description =
-                    "A setting of the cluster as in 'config set', or a limit of the engine, as in limits.chunks=100. May"
-                            + " be given several times. A change of the same setting in the history is left out.")
+                    "A cluster setting as in 'config set', or an engine limit as in limits.chunks=100. Repeatable. Recorded"
+                            + " changes to the same setting are skipped.")
     private Map<String, String> texts = new LinkedHashMap<>();
 
     @Option(
@@ -62,7 +61,7 @@ public final class WhatIfJournal implements Runnable {
             paramLabel = "POSITION|TIME",
             converter = PointInLog.Converter.class,
             description =
-                    "Change it behind the last entry up to this position or time. Default: as soon as the cluster starts.")
+                    "Apply the change after the last entry up to this position or time. Default: from the start of the cluster.")
     private PointInLog from = PointInLog.START;
 
     @Option(
@@ -75,11 +74,11 @@ public final class WhatIfJournal implements Runnable {
     @Option(
             names = "--drop-extra",
             description =
-                    "Let go, with the next report of its extent manager, what only the other history granted. Default: it is"
-                            + " kept to the end, for no journal knows when it would have been removed.")
+                    "Release space that only the what-if run granted at its extent manager's next report. Default: keep it to"
+                            + " the end, because the journal cannot show when it would have been released.")
     private boolean dropsExtra;
 
-    @Option(names = "--json", description = "JSON for programs: exact bytes, times in milliseconds since 1970.")
+    @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
     /** Made by picocli. */

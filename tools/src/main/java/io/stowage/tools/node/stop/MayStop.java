@@ -29,8 +29,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "may-stop",
         description = {
-            "Tell whether all data stays readable if these nodes stop now, all at once. Changes nothing without --hold.",
-            "Ends with 0 for yes, 4 for no, and 5 if that is not known; it then names the extent managers that have not counted."
+            "Check whether all data stays readable if these nodes stop now, all at once. Changes nothing without --hold.",
+            "Exit status 0: yes; 4: no; 5: unknown, with a list of the extent managers that have not answered."
         })
 public final class MayStop extends ClientCommand {
     @Mixin
@@ -41,14 +41,14 @@ public final class MayStop extends ClientCommand {
             paramLabel = "TIME",
             converter = OptionFigures.Minutes.class,
             description =
-                    "With a yes, keep the cluster's stop lock and the nodes in maintenance for this long, as in 30m."
-                            + " 'node unlock' ends it.")
+                    "If the answer is yes, hold the stop lock and keep the nodes in maintenance for this long, as in 30m."
+                            + " 'node unlock' releases it.")
     private @Nullable Double holdMinutes;
 
     @Option(names = "--lock", paramLabel = "ID", description = "With --hold: extend the hold that printed this id.")
     private @Nullable String lockId;
 
-    @Option(names = "--json", description = "JSON for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     private long holdMs;

@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "roll",
         description = {
-            "Run a command that restarts nodes for one rack after the other, each only while all data stays readable without it.",
-            "Holds the stop lock throughout. Ends with 4 or 5 if a group can never get a yes, as may-stop does, and with 1 after any other failure."
+            "Rolling restart: run a command for one rack at a time, and only if all data stays readable without that rack.",
+            "Holds the stop lock throughout. Exits with 4 or 5, like may-stop, if a group can never stop safely, and"
+                    + " with 1 on any other failure."
         })
 public final class RollCommand extends ClientCommand {
     /** The values of {@code --by}. */
@@ -39,7 +40,7 @@ public final class RollCommand extends ClientCommand {
             names = "--by",
             required = true,
             paramLabel = "node|brick|rack|zone",
-            description = "Which nodes stop together. Groups go in the order of their names.")
+            description = "Which nodes stop together. Groups are processed in name order.")
     private By by = By.RACK;
 
     @Mixin
@@ -48,13 +49,13 @@ public final class RollCommand extends ClientCommand {
     @Option(
             names = "--from",
             paramLabel = "GROUP",
-            description = "Begin with this group, and take over the hold that your stopped roll has kept.")
+            description = "Resume at this group, taking over the hold of your interrupted roll.")
     private @Nullable String from;
 
     @Option(names = "--dry-run", description = "List the groups, and whether each may stop now. Takes no lock.")
     private boolean isDryRun;
 
-    @Option(names = "--json", description = "JSON for programs, one object a line.")
+    @Option(names = "--json", description = "Print JSON, one object per line.")
     private boolean json;
 
     @Override

@@ -27,7 +27,7 @@ final class RollOptions {
             names = "--hold",
             paramLabel = "TIME",
             converter = OptionFigures.Minutes.class,
-            description = "How long lock and maintenance outlast a roll that has failed or was killed. Default: 30m.")
+            description = "How long the lock and maintenance remain after a roll fails or is killed. Default: 30m.")
     private double holdMinutes = 30;
 
     @Option(
@@ -41,7 +41,7 @@ final class RollOptions {
             names = "--wait-timeout",
             paramLabel = "TIME",
             converter = OptionFigures.Minutes.class,
-            description = "Stop if one wait takes longer: for a yes, for chunks, or for repairs. Default: 1h.")
+            description = "Maximum time for each wait: for the stop check, for chunks, or for repairs. Default: 1h.")
     private double waitMinutes = 60;
 
     private long holdMs;

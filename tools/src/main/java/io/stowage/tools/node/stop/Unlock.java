@@ -21,12 +21,16 @@ import picocli.CommandLine.Parameters;
         name = "unlock",
         description = "Release the stop lock of 'may-stop --hold' or 'roll', and end the maintenance that it holds.")
 public final class Unlock extends ActionCommand {
-    @Parameters(paramLabel = "ID", arity = "0..1", description = "The id that the command with the lock printed.")
+    @Parameters(
+            paramLabel = "ID",
+            arity = "0..1",
+            description = "Lock id, as printed by the command that took the lock.")
     private @Nullable String id;
 
     @Option(
             names = "--force",
-            description = "Break the lock whoever holds it, as after a killed command. A roll that still runs stops.")
+            description =
+                    "Break the lock regardless of its holder, for example after a killed command. This stops a running roll.")
     private boolean isForced;
 
     /** The lock, which must have this id. */
