@@ -37,6 +37,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterAll;
@@ -267,6 +269,21 @@ class HttpsDoorTest {
                 .isEqualTo(405);
         assertThat(door.get("/v1/status", operator).verdict()).isEqualTo("200 OK");
         assertThat(door.send(head("PUT /v1/status", operator)).read().headers()).containsEntry("allow", "GET, HEAD");
+    }
+
+    @Test
+    void shouldServeAClientThatOffersOnlyHttp10() throws IOException {
+        try (SSLSocket socket =
+                (SSLSocket) tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
+            final SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"http/1.0"});
+            socket.setSSLParameters(parameters);
+
+            socket.getOutputStream().write(("GET /v1/status HTTP/1.0\r\n" + operator + "\r\n\r\n").getBytes(UTF_8));
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .startsWith("HTTP/1.1 200");
+        }
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** What the door shows and whom it trusts, as its files have it now. New files count for new connections; open ones stay. Any thread. */
 final class Certificates implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Certificates.class);
-    private static final String[] PROTOCOLS = {Framing.PROTOCOL, "http/1.1"};
+    private static final String[] PROTOCOLS = {Framing.PROTOCOL, "http/1.1", "http/1.0"};
 
     /** Tickets carry what resuming needs; the JDK would keep twenty thousand sessions beside them. */
     private static final int CACHED_SESSIONS = 64;

@@ -2,6 +2,8 @@ package io.stowage.server.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A newcomer is never refused, for only its request tells whether it is the supervisor. Where places run out, the address that holds the
  * most gives up the connection that has stood still longest.
  *
- * <p>The socket is bound at once, but Netty is loaded on the port's own thread, so that the server's start does not wait for it. Until then
- * connections wait in the backlog.
+ * <p>The socket is bound at once. Netty is loaded on the port's own thread at the first connection, or after ten seconds, so that it takes no
+ * processor time from the server's start. Until then connections wait in the backlog.
  */
 public final class HttpPort implements AutoCloseable {
     /** Connections that have not asked yet, or have their answer. */
@@ -31,8 +33,10 @@ public final class HttpPort implements AutoCloseable {
     static final int MAX_WAITING_OF_CALLER = 8;
 
     private static final int BACKLOG = 4096;
+    private static final long LOAD_DELAY_MS = 10_000;
 
     private final ServerSocketChannel socket;
+    private final Selector firstConnection;
     private final InetSocketAddress address;
     private final Thread thread;
     private volatile @Nullable PortLoop loop;
@@ -55,6 +59,7 @@ public final class HttpPort implements AutoCloseable {
         socket = ServerSocketChannel.open();
         try {
             this.address = (InetSocketAddress) socket.bind(address, BACKLOG).getLocalAddress();
+            firstConnection = Selector.open();
         } catch (final IOException | RuntimeException e) {
             CloseHelper.quietClose(socket);
             throw e;
@@ -70,10 +75,16 @@ public final class HttpPort implements AutoCloseable {
 
     private void run(final Map<String, Route> routes, final NanoClock clock, final Consumer<String> log) {
         try {
-            final PortLoop serving = new PortLoop(routes, clock, log);
-            loop = serving;
-            serving.serve(socket, () -> isClosed);
-        } catch (final RuntimeException | Error e) {
+            try (firstConnection) {
+                socket.configureBlocking(false).register(firstConnection, SelectionKey.OP_ACCEPT);
+                firstConnection.select(LOAD_DELAY_MS);
+            }
+            if (!isClosed) {
+                final PortLoop serving = new PortLoop(routes, clock, log);
+                loop = serving;
+                serving.serve(socket, () -> isClosed);
+            }
+        } catch (final IOException | RuntimeException | Error e) {
             log.accept("is closed after a failure: " + e);
         } finally {
             CloseHelper.quietClose(socket);
@@ -84,6 +95,7 @@ public final class HttpPort implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        firstConnection.wakeup();
         final PortLoop serving = loop;
         if (serving != null) {
             serving.wakeUp();
