@@ -49,7 +49,7 @@ public final class AsyncConnect implements AutoCloseable {
      */
     public @Nullable StowageClient poll() {
         if (hasEnded()) {
-            throw new IllegalStateException("the connect attempt has ended: " + connect.state());
+            throw new IllegalStateException("the connection attempt has ended: " + connect.state());
         }
         context.pollAeron();
         try {

@@ -109,8 +109,8 @@ public final class ChunkClient implements Agent, AutoCloseable {
         } catch (final IOException e) {
             link.context()
                     .errorHandler()
-                    .onError(new StowageException("the id of chunk " + chunk() + " cannot be kept in " + directory
-                            + " (" + e + "); make room and check permissions"));
+                    .onError(new StowageException("cannot store the id of chunk " + chunk() + " in " + directory + " ("
+                            + e + "); check free space and permissions"));
         }
     }
 
@@ -368,14 +368,16 @@ public final class ChunkClient implements Agent, AutoCloseable {
             try {
                 return ChunkIdentity.read(directory);
             } catch (final IOException e) {
-                throw new StowageException("whose disk is at " + directory + " cannot be read (" + e + "); see to it");
+                throw new StowageException("cannot read the chunk identity in " + directory + " (" + e
+                        + "); check the disk and its permissions");
             }
         }
 
         private ChunkRegistration registration() {
             final ChunkRegistration told = registration;
             if (told == null) {
-                throw new StowageException("the context names no registration; tell node and chunk");
+                throw new StowageException(
+                        "the context has no registration; call registration(...) with the node and chunk");
             }
             return told;
         }

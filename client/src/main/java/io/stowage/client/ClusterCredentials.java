@@ -52,7 +52,8 @@ public final class ClusterCredentials implements CredentialsSupplier {
     public byte[] onChallenge(final byte[] encodedChallenge) {
         isChallenged = true;
         if (!handshake.onChallenge(new UnsafeBuffer(encodedChallenge))) {
-            throw new StowageException("the challenge of the cluster is not one of Stowage; check the hosts and ports");
+            throw new StowageException(
+                    "the cluster's authentication challenge is not from Stowage; check the hosts and ports");
         }
         return copy(handshake.encodeChallengeResponse());
     }

@@ -93,7 +93,8 @@ final class ClusterTransport implements Transport {
             return null;
         }
         return egress.closeDetail().isEmpty()
-                ? "no leader of " + context.channel() + " was found in time; check that a majority of its members runs"
+                ? "timed out looking for the leader of " + context.channel()
+                        + "; check that a majority of its members is running"
                 : "the cluster closed the session (" + egress.closeDetail() + ')';
     }
 

@@ -106,7 +106,7 @@ final class ClusterTransportConnect implements TransportConnect {
         final String responseChannel = Lookup.poll(responses);
         if (isOver) {
             final String suspected = responseChannel == null && ResponseChannel.needsNameService(context.channel())
-                    ? "the name service did not answer; check the host names, or use addresses"
+                    ? "DNS lookup timed out; check the host names, or use IP addresses"
                     : Deadline.BUSY;
             throw new StowageException("no session with " + context.channel() + " " + deadline.text() + ": "
                     + deadline.cause(beganNs, suspected));
@@ -144,7 +144,8 @@ final class ClusterTransportConnect implements TransportConnect {
         } else if (asking.isOver()) {
             throw new StowageException(asking.timeoutText(
                     state(),
-                    "member " + found.leaderMemberId() + " leads and did not answer; check that its service runs"));
+                    "member " + found.leaderMemberId()
+                            + " is the leader but did not answer; check that its service is running"));
         }
         return null;
     }
@@ -172,10 +173,10 @@ final class ClusterTransportConnect implements TransportConnect {
         final String detail = OwnAeron.text(refused);
         return detail.contains(ConsensusModule.Configuration.SESSION_LIMIT_MSG)
                 ? new StowageException(
-                        "the cluster refused the session: as many sessions as it takes are open; close some, or start it"
-                                + " with a higher limit",
+                        "the cluster refused the session: its session limit is reached; close some sessions, or"
+                                + " restart it with a higher limit",
                         ResultCode.BUSY,
                         Reason.TOO_MANY_SESSIONS)
-                : new StowageException("the cluster refused the session: " + detail + "; check that it runs");
+                : new StowageException("the cluster refused the session: " + detail + "; check that it is running");
     }
 }

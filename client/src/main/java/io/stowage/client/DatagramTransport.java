@@ -122,7 +122,7 @@ final class DatagramTransport implements Transport {
         } catch (final PortUnreachableException nobodyThere) {
             onNobodyThere();
         } catch (final IOException e) {
-            loss = "the network refuses datagrams to " + context.channel() + " (" + e.getMessage() + ")";
+            loss = "cannot send datagrams to " + context.channel() + " (" + e.getMessage() + ")";
             return OfferCode.NOT_CONNECTED;
         }
         unanswered++;
@@ -140,7 +140,7 @@ final class DatagramTransport implements Transport {
             if (unanswered < LOST_AFTER_SENT) {
                 send();
             } else if (isSilent) {
-                loss = "the server does not answer any more; check that it runs";
+                loss = "the server has stopped responding; check that it is running";
             }
         }
         return count;
@@ -176,7 +176,8 @@ final class DatagramTransport implements Transport {
                     }
                     if (DatagramSeal.isReturned(received, length, sent)) {
                         loss =
-                                "the server does not know this session: it was started again, leads no longer, or had not heard of it for long";
+                                "the server does not know this session: it restarted, is no longer the leader, or timed the"
+                                        + " session out";
                         return false;
                     }
                 }
@@ -185,7 +186,7 @@ final class DatagramTransport implements Transport {
         } catch (final PortUnreachableException nobodyThere) {
             onNobodyThere();
         } catch (final IOException e) {
-            loss = "the network refuses datagrams from " + context.channel() + " (" + e.getMessage() + ")";
+            loss = "cannot receive datagrams from " + context.channel() + " (" + e.getMessage() + ")";
         }
         return false;
     }
@@ -217,7 +218,7 @@ final class DatagramTransport implements Transport {
     /** Of a cluster another member will lead; a server that stands alone may be about to start, and the datagram is as good as lost on the way. */
     private void onNobodyThere() {
         if (hasOthers) {
-            loss = "the member that led has ended";
+            loss = "the leader has stopped";
         }
     }
 

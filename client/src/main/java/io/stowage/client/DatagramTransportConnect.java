@@ -66,7 +66,7 @@ final class DatagramTransportConnect implements TransportConnect {
     DatagramTransportConnect(final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
         if (identity.role() != Role.CHUNK) {
             throw new StowageException(
-                    "only chunks speak in datagrams; give " + identity.role() + " an Aeron channel",
+                    "only chunks can use the datagram transport; give " + identity.role() + " an Aeron channel",
                     ResultCode.NOT_AUTHORISED,
                     Reason.NONE);
         }
@@ -204,19 +204,19 @@ final class DatagramTransportConnect implements TransportConnect {
 
     private String suspectedCause() {
         if (state == ConnectState.AWAIT_SESSION_EVENT) {
-            return "the server sent its challenge, but no verdict on the proof; check its load, and whether the network"
-                    + " loses datagrams";
+            return "the server sent its challenge but no authentication result; check its load, and the network"
+                    + " for packet loss";
         }
         if (state == ConnectState.SEND_CONNECT_REQUEST) {
             return doors.awaitsNameService()
-                    ? "the name service did not answer; check the host name, or use an address"
+                    ? "DNS lookup timed out; check the host name, or use an IP address"
                     : Deadline.BUSY;
         }
         return isFollowerHeard
-                ? "a member answered, but none that leads; check that a majority of the members runs, and that the"
-                        + " channel names all"
-                : "nobody answered the request; check that the server runs, its server.datagram-port, and that UDP"
-                        + " passes";
+                ? "a member answered, but no leader did; check that a majority of the members is running and"
+                        + " that the channel lists all of them"
+                : "no response to the request; check that the server is running, its server.datagram-port, and"
+                        + " that UDP is not blocked";
     }
 
     private StowageException cannotSend(final String why) {

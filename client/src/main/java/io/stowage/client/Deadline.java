@@ -45,7 +45,7 @@ record Deadline(long atNs, long givenNs, boolean isPerStep) {
     /** Why the time ran out in a step that began then: what is suspected, if the step had a fair chance. */
     String cause(final long beganNs, final String suspected) {
         return isNearAt(beganNs)
-                ? "the steps before this one used up the time; this machine is busy or the server slow: allow more time"
+                ? "earlier steps used up the timeout; this machine is busy or the server is slow: allow more time"
                 : suspected;
     }
 

@@ -139,7 +139,7 @@ final class DirectTransport implements Transport {
         if (loss == null && context.isAeronClosed()) {
             loss = context.closedAeronText();
         } else if (loss == null && subscription.hasNoImages()) {
-            loss = "the server's end of the session is gone; check that it runs";
+            loss = "the server's end of the session is gone; check that it is running";
         }
         return loss;
     }
@@ -176,7 +176,7 @@ final class DirectTransport implements Transport {
         } else if (handshake.onFrame(frame, offset, length) != Handshake.Heard.NOTHING) {
             // Frees the place of the handshake that the probe has begun.
             end(handshake.sessionId());
-            loss = "the server does not know this session: it was started again, or had not heard of it for long";
+            loss = "the server does not know this session: it restarted, or timed the session out";
             return ControlledFragmentHandler.Action.BREAK;
         }
         return frames.onFragment(frame, offset, length, header);

@@ -224,12 +224,12 @@ final class DirectTransportConnect implements TransportConnect {
         final String what = switch (state) {
             case ADD_SUBSCRIPTION ->
                 ResponseChannel.needsNameService(context.channel())
-                        ? "the name service did not answer; check the host name, or use an address"
+                        ? "DNS lookup timed out; check the host name, or use an IP address"
                         : Deadline.BUSY;
             case AWAIT_SUBSCRIPTION, ADD_PUBLICATION ->
-                "the media driver did not set up the channels; check that it runs";
-            case AWAIT_PUBLICATION -> "no server listens there; start it or check the channel";
-            default -> "the server did not answer; check that it runs and can reach " + responseChannel;
+                "the media driver did not set up the channels; check that it is running";
+            case AWAIT_PUBLICATION -> "no server is listening there; start it or check the channel";
+            default -> "the server did not answer; check that it is running and can reach " + responseChannel;
         };
         return "no session on " + context.channel() + " " + deadline.text() + " (" + state + "): "
                 + deadline.cause(furthestSinceNs, what);

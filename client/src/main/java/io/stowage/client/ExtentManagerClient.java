@@ -542,7 +542,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         private ExtentListener listener() {
             final ExtentListener told = listener;
             if (told == null) {
-                throw new StowageException("the context names no listener; tell who takes the replies");
+                throw new StowageException("the context has no listener; call listener(...) to receive the replies");
             }
             return told;
         }

@@ -182,7 +182,7 @@ final class Handshake {
         }
         if (!Protocol.isCompatible(serverVersion)) {
             refusal = new StowageException(
-                    "the server speaks protocol " + versionText(serverVersion) + ", this client "
+                    "the server uses protocol " + versionText(serverVersion) + ", this client "
                             + versionText(Protocol.VERSION) + "; use builds of the same major version",
                     ResultCode.CONFLICT,
                     Reason.PROTOCOL_VERSION);

@@ -141,11 +141,11 @@ final class LeaderSearch implements AutoCloseable {
     String timeoutText() {
         final String what = switch (state()) {
             case ADD_SUBSCRIPTION, AWAIT_SUBSCRIPTION, ADD_PUBLICATION ->
-                "the media driver did not set up the channels; check that it runs";
+                "the media driver did not set up the channels; check that it is running";
             case AWAIT_PUBLICATION ->
                 credentials.requests() > 0
                         ? noLeaderText()
-                        : "none of these members was reached; start them, or check hosts and ports";
+                        : "none of these members is reachable; start them, or check hosts and ports";
             default -> noLeaderText();
         };
         return timeoutText(state(), what);
@@ -176,8 +176,8 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     private String noLeaderText() {
-        return "a member was reached but no leader answered; check that a majority of the members runs and can reach "
-                + responseChannel;
+        return "a member was reached but no leader answered; check that a majority of the members is"
+                + " running and can reach " + responseChannel;
     }
 
     /** What the media driver said of members that it could not even try. */

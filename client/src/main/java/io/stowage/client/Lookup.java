@@ -84,7 +84,7 @@ final class Lookup {
             case FAILED, CANCELLED ->
                 throw answer.exceptionNow() instanceof final StowageException told
                         ? told
-                        : new StowageException("a name cannot be looked up: " + answer.exceptionNow());
+                        : new StowageException("DNS lookup failed: " + answer.exceptionNow());
         };
     }
 

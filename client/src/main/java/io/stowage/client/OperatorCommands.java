@@ -298,7 +298,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     public long removeChunks(final Collection<Integer> chunks) {
         if (chunks.size() > MAX_CHUNKS_OF_A_SET) {
             throw new IllegalArgumentException(
-                    chunks.size() + " chunks are more than " + MAX_CHUNKS_OF_A_SET + "; split the set");
+                    chunks.size() + " chunks exceed the limit of " + MAX_CHUNKS_OF_A_SET + "; split the set");
         }
         final RemoveChunksEncoder message = begin(new RemoveChunksEncoder());
         final RemoveChunksEncoder.ChunksEncoder set = message.chunksCount(chunks.size());

@@ -66,7 +66,7 @@ final class OwnAeron {
     void leaveReplacedDriver() {
         final Object key = keyOf(mark);
         if (key != null && !key.equals(markKey) && !aeron.isClosed() && isRunning(mark)) {
-            closedText = "the media driver in " + mark.getParent() + " was started again";
+            closedText = "the media driver in " + mark.getParent() + " was restarted";
             aeron.close();
         }
     }
@@ -75,9 +75,9 @@ final class OwnAeron {
     private void onError(final Throwable error, final ErrorHandler errors) {
         switch (error) {
             case ConductorServiceTimeoutException _, ClientTimeoutException _ ->
-                closedText = "this process stood still for longer than its media driver waits";
+                closedText = "this process stalled for longer than the media driver's timeout";
             case DriverTimeoutException _ ->
-                closedText = "the media driver in " + mark.getParent() + " has ended, or stands still";
+                closedText = "the media driver in " + mark.getParent() + " has stopped or is stalled";
             case AgentTerminationException _ -> {}
             default -> errors.onError(error);
         }
@@ -99,16 +99,16 @@ final class OwnAeron {
 
     private static String missing(final File directory, final File mark) {
         if (directory.isDirectory() && !directory.canExecute()) {
-            return "another user's, who alone may use it";
+            return "the directory is accessible only to another user";
         }
         return mark.exists()
-                ? "the one that made its " + CncFileDescriptor.CNC_FILE + " has ended, or is starting"
+                ? "the driver that created its " + CncFileDescriptor.CNC_FILE + " has stopped, or is still starting"
                 : "it has no " + CncFileDescriptor.CNC_FILE;
     }
 
     private static StowageException noDriver(final String name, final String why) {
         return new StowageException("no media driver in " + name + " (" + why
-                + "); start the server on this host, or tell its Aeron directory");
+                + "); start the server on this host, or specify its Aeron directory");
     }
 
     /** The first line of what Aeron says. */

@@ -41,7 +41,7 @@ public final class OwnDriver implements AutoCloseable {
         try {
             folder = DriverFolder.claim(parent);
         } catch (final IOException e) {
-            throw new StowageException("no folder for a media driver can be made in " + parent + " (" + e + ")");
+            throw new StowageException("cannot create a media driver directory in " + parent + " (" + e + ")");
         }
         try {
             final MediaDriver.Context context = small(folder.aeronDirectory());
@@ -50,8 +50,9 @@ public final class OwnDriver implements AutoCloseable {
         } catch (final InternalError full) {
             // What the virtual machine says where a mapped file has no room.
             folder.close();
-            throw new StowageException(parent + " has too little room for a media driver; free some, or make it larger"
-                    + " (of a container: --shm-size)");
+            throw new StowageException(
+                    parent
+                            + " has too little free space for a media driver; free some, or enlarge it (in a container: --shm-size)");
         } catch (final RuntimeException | Error e) {
             folder.close();
             throw e;

@@ -51,8 +51,9 @@ final class Pem {
             throw new StowageException("a certificate in " + file + " is damaged; copy the file again");
         }
         if (found.isEmpty()) {
-            throw new StowageException(file + " holds no certificate; it needs one that begins with -----BEGIN"
-                    + " CERTIFICATE----- ('openssl x509 -inform DER -in FILE' turns a binary one into that)");
+            throw new StowageException(
+                    file + " contains no certificate; expected one that begins with -----BEGIN CERTIFICATE-----"
+                            + " (convert a binary one with 'openssl x509 -inform DER -in FILE')");
         }
         return found;
     }
@@ -63,10 +64,10 @@ final class Pem {
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> new StowageException(
-                        file + " holds no private key; it needs one that begins with -----BEGIN PRIVATE KEY-----"));
+                        file + " contains no private key; expected one that begins with -----BEGIN PRIVATE KEY-----"));
         if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
             throw new StowageException(
-                    "the key in " + file + " has a passphrase; 'openssl pkey -in FILE -out NEW' writes it without");
+                    "the key in " + file + " has a passphrase; remove it with 'openssl pkey -in FILE -out NEW'");
         }
         try {
             final byte[] key = block.label().equals("PRIVATE KEY") ? block.bytes() : pkcs8(block.bytes(), certified);
@@ -107,12 +108,12 @@ final class Pem {
             return blocks;
         } catch (final NoSuchFileException missing) {
             throw new StowageException(
-                    "there is no file " + file + "; docs/operating/tls.md says how to make certificates");
+                    "there is no file " + file + "; docs/operating/tls.md explains how to create certificates");
         } catch (final AccessDeniedException forbidden) {
-            throw new StowageException(file + " may not be read by this user");
+            throw new StowageException(file + " is not readable by this user");
         } catch (final IOException unreadable) {
             throw new StowageException(file + " cannot be read as a PEM file (" + unreadable.getMessage()
-                    + "); 'openssl x509 -inform DER -in FILE' turns a binary certificate into one");
+                    + "); convert a binary certificate with 'openssl x509 -inform DER -in FILE'");
         }
     }
 }

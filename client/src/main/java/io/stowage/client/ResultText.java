@@ -68,50 +68,52 @@ public final class ResultText {
     private static String ofResult(final ResultCode result) {
         return switch (result) {
             case OK -> "done";
-            case PARTIAL -> "only part of what was asked was granted; add space or ask for the rest later";
-            case NO_SPACE -> "too few chunks have the space; ask for less or add space";
+            case PARTIAL -> "the request was only partly granted; add space or request the rest later";
+            case NO_SPACE -> "too few chunks have enough free space; ask for less or add space";
             case NO_DOMAIN -> "too few separate nodes or domains; add some, ask for fewer replicas or relax the spread";
-            case NO_SLOT -> "no free command slot; wait for the event that one is free";
-            case NO_SOURCE -> "no healthy segment to read from can be reached; bring one of its chunks back";
-            case STALE_VERSION -> "the space version is below the last report; use the current one";
-            case FENCED -> "a newer incarnation is known; this one must stop, or start with a higher incarnation";
+            case NO_SLOT -> "no free command slot; wait for the event that announces a free slot";
+            case NO_SOURCE -> "no healthy source segment is reachable; bring one of the extent's chunks back";
+            case STALE_VERSION -> "the space version is older than the last report; use the current one";
+            case FENCED -> "a newer incarnation has connected; stop this one, or restart it with a higher incarnation";
             case WRONG_CLUSTER -> "the command names another cluster and nothing was changed; check the cluster UUID";
-            case NOT_READY -> "not every extent manager has reported yet; report, and try again";
-            case NOT_LEADER -> "another member leads; the client follows by itself, try again";
-            case NOT_AUTHORISED -> "the role may not send this; use a session of a role that may";
-            case MALFORMED -> "the command is not well formed; correct it, do not send it again";
+            case NOT_READY -> "not every extent manager has reported yet; send a space report and try again";
+            case NOT_LEADER -> "another member is the leader; the client reconnects automatically, try again";
+            case NOT_AUTHORISED -> "this role is not permitted to send the command; use a session with a role that is";
+            case MALFORMED -> "the command is malformed; correct it before you retry";
             case UNKNOWN_CHUNK -> "no such chunk; list the chunks, or register it first";
             case UNKNOWN_NODE -> "no such node; list the nodes, or register it first";
             case UNKNOWN_EM -> "no such extent manager; connect it first";
-            case CONFLICT -> "the state does not allow it; look at the state and try again";
+            case CONFLICT -> "the command conflicts with the current state; check the state and try again";
             case LICENCE_EXCEEDED -> "the licence does not cover it; extend the licence";
-            case LEDGER_MISMATCH -> "the report does not fit what is known; send a full report";
+            case LEDGER_MISMATCH -> "the report is inconsistent with the server's state; send a full report";
             case CAPABILITY_MISSING -> "the software lacks an enabled capability; upgrade it";
-            case BUSY -> "it cannot be taken now; try again later";
+            case BUSY -> "the server cannot accept the command now; try again later";
             case SBE_UNKNOWN -> "the server answered with a result that this build does not know; upgrade the client";
-            case NULL_VAL -> "no answer came in time, so the outcome is unknown; look at the state, then try again";
+            case NULL_VAL -> "the request timed out, so the outcome is unknown; check the state, then try again";
         };
     }
 
     private static String ofReason(final Reason reason, final long expected, final long found) {
         return switch (reason) {
             case TRUNCATED ->
-                "the message is shorter than its lengths say: " + expected + " bytes expected, " + found
-                        + " found; correct the sender";
+                "the message is truncated: " + expected + " bytes expected, " + found + " found; correct the sender";
             case UNKNOWN_TEMPLATE -> "no such command: template " + found + "; upgrade the server";
             case WRONG_SCHEMA ->
-                "the message is of schema " + found + ", not " + expected + "; check what is sent to this channel";
+                "the message has schema " + found + ", not " + expected + "; check what is sent to this channel";
             case BAD_ENUM -> "an enumerated field has no value " + found + "; correct the sender";
-            case TOO_MANY_ITEMS -> found + " entries are more than the limit of " + expected + "; split the command";
+            case TOO_MANY_ITEMS -> found + " entries exceed the limit of " + expected + "; split the command";
             case MOVE_UPHILL ->
                 "every chunk that could take the segment is much fuller than its own; to empty a chunk, remove it";
             case MOVE_LOWERS_SPREAD ->
-                "wherever the segment fits, its extent would be less spread than now; move another segment";
+                "every possible destination would reduce the extent's spread; move another segment";
             case SPREAD_AWAITED ->
-                "the chunks that would keep the extent spread are in maintenance, silent or starting; wait, and ask again";
+                "the chunks that would preserve the extent's spread are in maintenance, unresponsive or"
+                        + " starting; try again later";
             case SIBLINGS_IN_THE_WAY ->
-                "the chunks that should gain are too near to other segments of the extent; move another segment";
-            case NOTHING_TO_BALANCE -> "the chunk has given enough, or balance is paused; wait for the next plan";
+                "the underfilled chunks share a failure domain with other segments of the extent; move"
+                        + " another segment";
+            case NOTHING_TO_BALANCE ->
+                "enough data has been moved off the chunk, or balance is paused; wait for the next plan";
             case SPREAD_NOT_IMPROVED ->
                 "no chunk that would spread the extent better has free space below HIGH_WATER_PPM; add capacity";
             case SPREAD_REPAIR_SUSPENDED ->
@@ -120,7 +122,7 @@ public final class ResultText {
                 "another operation holds the stop lock for " + Math.ceilDiv(found, 1_000)
                         + " s more; wait for it to end";
             case UNKNOWN_DOMAIN -> "there is no zone, rack or brick " + found + "; 'stowage topology show' lists them";
-            case EMPTY -> "nothing was asked for; add an item";
+            case EMPTY -> "the request is empty; add an item";
             // A small 'expected' need not be a limit: for an inconsistent report row it is the segment count.
             case BAD_SIZE ->
                 expected >= MAX_SEGMENTS_PER_ROW
@@ -130,150 +132,154 @@ public final class ResultText {
                                 + " and rxBytes; a request needs at least one extent; a tier cannot use more than its total";
             case BAD_RESILIENCY ->
                 found > expected
-                        ? "an extent of " + found + " segments, existing ones among them, is above the limit of "
+                        ? "an extent of " + found + " segments, including existing ones, exceeds the limit of "
                                 + expected + "; ask for fewer"
-                        : "the resiliency is not valid; tell either replicas or an erasure code of data and parity shards,"
-                                + " of at most " + expected + " segments in all";
-            case BAD_NAME -> "a name is missing or not valid; tell one of at most 64 bytes";
+                        : "the resiliency is not valid; specify either replicas or data and parity shards, with at most "
+                                + expected + " segments in total";
+            case BAD_NAME -> "a name is missing or not valid; specify one of at most 64 bytes";
             case SIMILAR_NAME ->
-                "the name differs in blanks or case alone from one that is there, of id " + expected
-                        + "; write it as it is there, or choose another one";
-            case BAD_ADDRESS -> "an address or port is missing or not valid; tell an IP address and a port above 0";
+                "the name differs only in whitespace or case from an existing one (id " + expected
+                        + "); use the existing spelling, or choose another name";
+            case BAD_ADDRESS -> "an address or port is missing or not valid; specify an IP address and a port above 0";
             case INCARNATION_TOO_OLD ->
-                "incarnation " + found + " is older than the known " + expected
-                        + "; stop it, or start it with a higher one";
+                "incarnation " + found + " is older than the current " + expected
+                        + "; stop it, or restart it with a higher one";
             case VERSION_BELOW_REPORT ->
                 "space version " + found + " is below the last report's " + expected + "; use the current version";
-            case VERSIONS_IN_FLIGHT -> "more than " + expected + " space versions are open; report the space first";
+            case VERSIONS_IN_FLIGHT -> "more than " + expected + " space versions are open; send a space report first";
             case NOT_RESERVED ->
-                "only " + size(expected, found) + " are reserved and " + size(found, expected)
-                        + " would be given back; give back what was reserved";
+                "only " + size(expected, found) + " are reserved but " + size(found, expected)
+                        + " would be released; release no more than was reserved";
             case ROW_COUNT_MISMATCH ->
-                expected + " rows arrived and " + found + " were announced; send the report again";
+                expected + " rows arrived but " + found + " were announced; send the report again";
             case CHECKSUM_MISMATCH ->
                 "the checksum of the rows is " + Long.toHexString(expected) + ", not " + Long.toHexString(found)
                         + "; send the report again";
-            case NO_REPORT_OPEN -> "no report of that version is open in this session; begin it again";
-            case DUPLICATE_ROW -> "chunk " + found + " is named twice where once is meant; put both into one entry";
+            case NO_REPORT_OPEN -> "no report of that version is open in this session; restart the report";
+            case DUPLICATE_ROW -> "chunk " + found + " is listed twice; merge the two entries";
             case NEGATIVE_RESULT ->
                 "a change of " + found + " would make " + expected + " negative; send a full report";
-            case UNKNOWN_CHUNK_IN_ROW ->
-                "chunk " + found + " is named and not known; list the chunks, and leave it out";
+            case UNKNOWN_CHUNK_IN_ROW -> "chunk " + found + " is unknown; list the chunks, and omit this one";
             case FENCE_FROM_THE_FUTURE ->
                 "the fence " + found + " is beyond the newest position " + expected + "; start again without a fence";
             case NODE_HAS_CHUNKS -> "the node still has " + found + " chunks; remove them first";
-            case ALREADY_REMOVING -> "the chunk is being removed already; wait, or cancel the removal";
+            case ALREADY_REMOVING -> "the chunk is already being removed; wait, or cancel the removal";
             case NOT_REMOVING -> "the chunk is not being removed; start its removal first";
             case SEGMENTS_LEFT -> found + " segments are still there; wait until they are moved away";
             // In bytes: scenarios of released versions expect these words.
             case RESERVATIONS_LEFT ->
                 found + " bytes are still reserved there; wait until the extent managers have reported";
             case CAPABILITY_IN_USE ->
-                "the capabilities 0x" + Long.toHexString(found) + " are enabled, and in use; nothing takes them back";
-            case REPOSITIONS_LEFT -> found + " repositions still read or write there; wait until they have ended";
+                "the capabilities 0x" + Long.toHexString(found) + " are enabled and in use; they cannot be disabled";
+            case REPOSITIONS_LEFT -> found + " repositions still read or write there; wait until they finish";
             case LIMIT_REACHED ->
-                "the server's limit of " + expected + " is reached; remove something, or start it with a higher limit";
+                "the server's limit of " + expected
+                        + " is reached; remove something, or restart it with a higher limit";
             case UNKNOWN_POOL -> "no such storage pool; create it first";
             case POOL_NOT_EMPTY -> "the pool still has " + found + " chunks; move or remove them first";
-            case POOL_DIFFERS -> "the chunk is registered in another pool; move it, or name that pool";
+            case POOL_DIFFERS -> "the chunk is registered in another pool; move it, or specify that pool";
             case NODE_DIFFERS ->
-                "the node of that address has another name or place, and keeps them; 'stowage node rename' and 'stowage node move' change them";
+                "the node at that address is registered with another name or location; change them with"
+                        + " 'stowage node rename' or 'stowage node move'";
             case DISK_FULL ->
-                "the journal needs " + size(expected, found) + " and " + size(found, expected)
-                        + " are free; make room on its disk";
+                "the journal needs " + size(expected, found) + " but " + size(found, expected)
+                        + " are free; free space on its disk";
             case UNKNOWN_KEY -> "no configuration key has number " + found + "; list the configuration";
             case BAD_VALUE -> "the value " + found + " is outside its range; the nearest one allowed is " + expected;
             case LICENCE_NODES -> "the licence covers " + expected + " nodes; extend it";
             case LICENCE_CHUNKS -> "the licence covers " + expected + " chunks; extend it";
             case LICENCE_CAPACITY ->
-                "the licence covers " + size(expected, found) + " and it would be " + size(found, expected)
+                "the licence covers " + size(expected, found) + " but the total would be " + size(found, expected)
                         + "; extend it";
             case LICENCE_EXPIRED -> "the licence expired at " + Instant.ofEpochMilli(found) + "; renew it";
             case MISSING_CAPABILITIES ->
                 "the software lacks the enabled capabilities 0x" + Long.toHexString(found) + "; upgrade it";
             case CLUSTER_NOT_STARTED -> "the log has no cluster yet; start the server once, or run stowage init";
             case SENDER_MISMATCH ->
-                "the session of sender " + expected + " may not speak for " + found + "; connect as that one";
-            case OVERFLOW -> "a sum would not fit its counter with " + found + "; use a smaller value";
-            case UNKNOWN_ROLE -> "no such role; connect as one of the schema's";
+                "the session of sender " + expected + " may not act for " + found + "; connect as that sender";
+            case OVERFLOW -> "adding " + found + " would overflow a counter; use a smaller value";
+            case UNKNOWN_ROLE -> "no such role; use a role that the schema defines";
             case CREDENTIALS_WRONG -> "the proof does not match the secret of the role; check the secrets file";
             case CREDENTIALS_NEEDED ->
                 "without secrets only aeron:ipc and loopback are accepted; run stowage init and share the secrets file";
             case PROTOCOL_VERSION ->
-                "the protocol version " + version(found) + " does not fit the server's " + version(expected)
+                "protocol version " + version(found) + " is incompatible with the server's " + version(expected)
                         + "; use builds of the same major version";
             case TOO_MANY_SESSIONS ->
                 "the server's limit of " + expected
-                        + " sessions is reached; close some, or start it with a higher limit";
-            case ALREADY_STARTED -> "the cluster was started before and keeps its UUID; use another directory";
+                        + " sessions is reached; close some, or restart it with a higher limit";
+            case ALREADY_STARTED -> "the cluster is already initialized and keeps its UUID; use another directory";
             case CHUNK_REMOVED -> "the chunk was removed; register it again";
             case CHUNK_ELSEWHERE ->
                 expected != 0
-                        ? "the server takes chunk " + found + " at its new address for chunk " + expected
-                                + "; remove that one, and go back to the old address or raise the rules to level 3"
+                        ? "the server identifies chunk " + found + " at its new address as chunk " + expected
+                                + "; remove the latter, then return to the old address or raise the feature level to 3"
                         : "chunk " + found
-                                + " speaks from another address: a disk was copied, or moved a moment ago; let one of them go on";
+                                + " is active at another address: its disk was copied, or has just moved; run only one of them";
             case SOURCES_SILENT ->
-                "chunks to read from: " + expected + " needed, " + found + " alive; bring the silent ones back";
+                "source chunks: " + expected + " needed, " + found + " alive; bring the unresponsive chunks back";
             case SOURCES_LOST ->
-                "segments to read from: " + expected + " needed, " + found
+                "source segments: " + expected + " needed, " + found
                         + " left; the data is lost, unless a LOST chunk is brought back";
             case NOT_DISCONNECTED ->
-                "only a chunk that is silent can be declared lost; stop it, or wait until it is silent";
+                "only an unresponsive chunk can be declared lost; stop it, or wait until it is disconnected";
             case SESSION_SUPERSEDED ->
-                "a newer session speaks for this sender (session " + expected + ", this one was " + found
-                        + "); make sure that no second process uses its id";
+                "a newer session has replaced this one (session " + expected + ", this one was " + found
+                        + "); make sure that no second process uses the same sender id";
             case REPORTS_MISSING ->
-                found + " of " + expected + " extent managers still owe a report since the state was started afresh;"
-                        + " start them, or remove those that are gone with stowage em remove";
+                found + " of " + expected
+                        + " extent managers have not reported since the state was started afresh; start them, or"
+                        + " remove those that are gone with stowage em remove";
             case NOT_EMPTY ->
                 "only an empty state can be started afresh; there are " + found + " chunks and extent managers";
             case PREFERS_EXCLUDED ->
                 "chunk " + found
-                        + " is preferred, and excluded or replaced by the same item; take it out of one of the two";
+                        + " is preferred and also excluded or replaced in the same item; remove it from one of the two";
             case REBUILD_HEADROOM ->
                 (found == 0
-                                ? "too little is left for new data"
-                                : "an extent needs " + size(found, expected) + ", and new data may take "
+                                ? "too little free space is left for new data"
+                                : "an extent needs " + size(found, expected) + ", but new data may use "
                                         + (expected == 0 ? "no" : "only " + size(expected, found)) + " more")
-                        + ": the rest stays free, so that what is lost can be rebuilt;"
-                        + " free or add space, or lower REBUILD_HEADROOM";
-            case CHUNKS_SILENT -> "it fits once silent or starting chunks keep alive; wait, and ask again";
+                        + ": the rest is reserved for rebuilds; free or add space, or lower REBUILD_HEADROOM";
+            case CHUNKS_SILENT ->
+                "the request fits once unresponsive or starting chunks send keepalives; try again later";
             case SPACE_UNSETTLED ->
                 "new thin segments, and reservations from before a restart, count in full until they are reported and"
                         + " measured; wait for the next report, and ask again";
-            case CHUNKS_FULL -> "too few chunks have the space; ask for less, or free or add space";
+            case CHUNKS_FULL -> "too few chunks have enough free space; ask for less, or free or add space";
             case OVERSUBSCRIBED ->
-                "the chunks have promised as much thin space as they may; free or add space, or raise OVERSUBSCRIPTION_PPM";
+                "the chunks have reached their thin oversubscription limit; free or add space, or raise"
+                        + " OVERSUBSCRIPTION_PPM";
             case CHUNKS_UNUSABLE ->
-                "the chunks with the space are lost, isolated, in maintenance, being removed or report an error;"
-                        + " bring them back into use, or add others";
+                "the chunks with free space are lost, isolated, in maintenance, being removed or reporting"
+                        + " an error; return them to service, or add others";
             case TOO_FEW_DOMAINS ->
                 "too few separate nodes or domains offer the tier; add some, ask for fewer replicas or relax the spread";
             case UNKNOWN_ZONE -> "no such zone; list the topology";
-            case NOT_LEADING -> "member " + found + " does not lead, member " + expected + " does; name that one";
+            case NOT_LEADING -> "member " + found + " is not the leader, member " + expected + " is; specify that one";
             case NO_SUCCESSOR ->
-                "only " + found + " of the other members are heard of, and electing another leader takes " + expected
+                "only " + found + " of the other members are reachable, but electing another leader takes " + expected
                         + "; start the others first";
-            case UNKNOWN_MEMBER -> "the cluster has no member " + found + "; ask it with stowage cluster members";
+            case UNKNOWN_MEMBER ->
+                "the cluster has no member " + found + "; list the members with stowage cluster members";
             case MEMBER_COUNT ->
-                "the list names " + found + " members and the cluster has " + expected + "; name each of them once";
-            case DUPLICATE_MEMBER -> "member " + found + " is named twice; name each member once";
+                "the list has " + found + " members but the cluster has " + expected + "; list each of them once";
+            case DUPLICATE_MEMBER -> "member " + found + " is listed twice; list each member once";
             case LIST_TOO_OLD ->
-                "the list of generation " + expected + " is in force, and this one of generation " + found
-                        + " is older, or another one; look at that one, then tell a list of a higher generation";
+                "the current member list has generation " + expected + ", and this one (generation " + found
+                        + ") is older or differs; check the current list, then send one with a higher generation";
             case TOO_MANY_MOVES ->
-                "the list moves " + found + " members, and at most " + expected
-                        + " may move at a time, so that the others go on; move one, wait until it runs there, then the next";
+                "the list moves " + found + " members, but at most " + expected
+                        + " may move at a time to keep a majority; move one, wait until it is running, then move the next";
             case NAME_NOT_MOVABLE ->
                 "member " + found
-                        + " is configured by an address, or by a name that another member has too, which cannot"
-                        + " lead elsewhere; give each member a name of its own in cluster.members";
+                        + " is configured with an IP address or a shared host name, so it cannot move; give each"
+                        + " member its own host name in cluster.members";
             case BAD_HOST ->
                 "the host of member " + found
-                        + " is neither a name nor an address; tell one without a port, which stays";
-            case NO_MEMBERS -> "the server stands alone and has no members; ask a cluster";
-            case NOT_AVAILABLE -> "this version does not offer the command yet; see the list of known limits";
+                        + " is neither a host name nor an address; specify one without a port, which cannot change";
+            case NO_MEMBERS -> "this is a standalone server, which has no members; connect to a cluster";
+            case NOT_AVAILABLE -> "this version does not support the command yet; see the list of known limits";
             // A reason may be new; a test says which one lacks its line.
             default -> "the server gives reason " + reason + ", which this build cannot explain; upgrade the client";
         };

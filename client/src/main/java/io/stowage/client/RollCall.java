@@ -117,7 +117,7 @@ public final class RollCall {
             return new RollCall(context)
                     .ask(ClusterMembers.parse(context.channel()).members(), hosts, deadline);
         } catch (final AeronException failure) {
-            throw new StowageException("Aeron cannot ask the members of " + session.channel() + ": "
+            throw new StowageException("Aeron cannot query the members of " + session.channel() + ": "
                     + OwnAeron.text(failure) + "; check hosts, ports and the response channel");
         }
     }

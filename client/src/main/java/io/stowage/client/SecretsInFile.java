@@ -58,8 +58,8 @@ final class SecretsInFile {
 
     void require(final Role role) {
         if (firstOf(role).length == 0) {
-            throw new StowageException("the secrets file " + file + " has no secret of " + role
-                    + "; 'stowage init' writes" + " a file for each kind of machine");
+            throw new StowageException("the secrets file " + file + " has no secret for " + role
+                    + "; 'stowage init' writes a file for each kind of machine");
         }
     }
 

@@ -512,22 +512,21 @@ public final class SessionContext implements AutoCloseable {
     /** Waits for the media driver no longer than the call that it is part of. */
     SessionContext conclude(final Deadline deadline) {
         if (isConcluded) {
-            throw new IllegalStateException("the context was concluded before; make a new one for each client");
+            throw new IllegalStateException("the context was already used; create a new one for each client");
         }
         isConcluded = true;
         requirePositive("connectTimeoutNs", connectTimeoutNs);
         requirePositive("keepAliveIntervalNs", keepAliveIntervalNs);
         requirePositive("reconnectDelayNs and maxReconnectDelayNs", Math.min(reconnectDelayNs, maxReconnectDelayNs));
         if (role == Role.NULL_VAL || role == Role.SBE_UNKNOWN) {
-            throw new StowageException("the context names no role; tell who calls");
+            throw new StowageException("the context has no role; call role(...)");
         }
         if (role == Role.EXTENT_MANAGER && senderId <= 0) {
-            throw new StowageException("an extent manager needs an id; tell a positive senderId");
+            throw new StowageException("an extent manager needs an id; set a positive senderId");
         }
         if ((role == Role.EXTENT_MANAGER || role == Role.CHUNK) && incarnation <= 0) {
             throw new StowageException(
-                    "an extent manager or chunk needs an incarnation; tell a positive one, raised at "
-                            + "each restart");
+                    "an extent manager or chunk needs an incarnation; set a positive one and increase it at each restart");
         }
         if (secretsFile != null) {
             secretsFile.require(role);
@@ -601,8 +600,8 @@ public final class SessionContext implements AutoCloseable {
     String closedAeronText() {
         return ownAeron != null
                 ? ownAeron.closedText()
-                : "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
-                        + " its own; close this client, and connect again with an open Aeron";
+                : "the Aeron client supplied by the application (SessionContext.aeron) is closed, and the SDK"
+                        + " replaces only clients that it created; close this client, and reconnect with an open Aeron";
     }
 
     /** Lets go of Aeron, and of the media driver, if this context made them. Idempotent. */

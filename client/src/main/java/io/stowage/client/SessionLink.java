@@ -282,7 +282,7 @@ final class SessionLink implements AutoCloseable {
     private StowageException notTaken(final @Nullable Refusal refused, final Deadline end) {
         return refused == null
                 ? new StowageException("the server on " + context.channel()
-                        + " opened a session, but did not answer in it " + end.text() + "; check that it runs")
+                        + " opened a session, but did not answer in it " + end.text() + "; check that it is running")
                 : new StowageException(
                         "the server refused this " + context.role() + ": "
                                 + ResultText.of(

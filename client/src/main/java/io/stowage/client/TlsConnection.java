@@ -70,7 +70,7 @@ final class TlsConnection {
         @Nullable
         String loss() {
             if (isOverrun) {
-                return "replies were not taken fast enough; poll more often";
+                return "replies were not consumed fast enough; poll more often";
             }
             return failure == null || !taken.isEmpty() || hasNews(this) ? null : failure;
         }
@@ -84,7 +84,7 @@ final class TlsConnection {
         String obstacle() {
             return socket.isSecure()
                     ? "it did not answer"
-                    : socket.isConnected() ? "the handshake of TLS did not end" : "no connection was made";
+                    : socket.isConnected() ? "the TLS handshake did not complete" : "no connection was established";
         }
 
         boolean isSecure() {
@@ -201,7 +201,7 @@ final class TlsConnection {
             start += (int) framing.messageLength();
         }
         if (found != Framing.Found.PART) {
-            fail("what answers there is not the door for TLS of Stowage; check the port");
+            fail("the peer is not a Stowage TLS listener; check the port");
             return;
         }
         if (start > 0) {
@@ -255,16 +255,15 @@ final class TlsConnection {
             }
         }
         if (said.contains("PKIX path")) {
-            return "its certificate is not of an authority that this client trusts; give the client the certificate of"
-                    + " that authority";
+            return "its certificate is not signed by a CA that this client trusts; give the client that CA's certificate";
         }
         if (error.getCause() instanceof CertificateException wrong) {
-            return "its certificate is not made out to this name (" + wrong.getMessage()
-                    + "); connect by a name that it has";
+            return "its certificate does not match this host name (" + wrong.getMessage()
+                    + "); connect with a name that the certificate lists";
         }
         if (said.contains("Received fatal alert") && (said.contains("certificate") || said.contains("unknown_ca"))) {
             return "it does not accept this client's certificate (" + said
-                    + "); use one of the authority in its tls.client-ca that has not expired";
+                    + "); use an unexpired one signed by the CA in its tls.client-ca";
         }
         return null;
     }
@@ -279,11 +278,11 @@ final class TlsConnection {
             return "TLS failed (" + said + "); check that the port is that of the server's tls.endpoint";
         }
         if (!socket.isSecure() && socket.isConnected()) {
-            return "it closed the connection before TLS was agreed; it has too many, or the port is not that of its"
-                    + " tls.endpoint";
+            return "it closed the connection during the TLS handshake; it has too many connections, or the port"
+                    + " is not that of its tls.endpoint";
         }
         if (error instanceof ConnectException) {
-            return said + "; check that the server runs, and that this is its tls.endpoint";
+            return said + "; check that the server is running, and that this is its tls.endpoint";
         }
         return error instanceof EOFException ? "it closed the connection" : said;
     }

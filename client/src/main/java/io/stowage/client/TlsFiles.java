@@ -46,7 +46,7 @@ public record TlsFiles(
             context.init(keyManagers(), ca == null ? null : trustManagers(ca), null);
             return context;
         } catch (final GeneralSecurityException | IOException unusable) {
-            throw new StowageException("the files of TLS cannot be used: " + unusable.getMessage());
+            throw new StowageException("the TLS files cannot be used: " + unusable.getMessage());
         }
     }
 
@@ -69,7 +69,7 @@ public record TlsFiles(
         final PrivateKey own = Pem.key(keyFile, chain.getFirst().getPublicKey());
         if (!isPair(own, chain.getFirst().getPublicKey())) {
             throw new StowageException(
-                    "the key in " + keyFile + " is not that of the first certificate in " + certificate);
+                    "the key in " + keyFile + " does not match the first certificate in " + certificate);
         }
         // Of the JDK's stores this one spends no time on deriving a key from the password.
         final KeyStore store = emptyStore();

@@ -138,7 +138,7 @@ final class TlsTransport implements Transport {
         } else if (hasAsked) {
             final long silenceNs = leaderMember < 0 ? SERVER_SILENCE_NS : MEMBER_SILENCE_NS;
             if (nowNs - askedNs >= silenceNs - QUIET_NS) {
-                stream.breakOff("it has been silent for " + TimeUnit.NANOSECONDS.toSeconds(silenceNs) + " s");
+                stream.breakOff("it has been unresponsive for " + TimeUnit.NANOSECONDS.toSeconds(silenceNs) + " s");
             }
         }
     }

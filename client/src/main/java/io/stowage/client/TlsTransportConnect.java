@@ -122,7 +122,7 @@ final class TlsTransportConnect implements TransportConnect {
                     .filter(other -> other.text.equalsIgnoreCase(leader) && other.failure == null)
                     .forEach(other -> other.notBeforeNs = nowNs - 1);
             giveUp(
-                    leader.isEmpty() ? "it knows of no leader" : "it follows " + leader + "; name all members",
+                    leader.isEmpty() ? "it knows of no leader" : "it is a follower of " + leader + "; list all members",
                     true,
                     nowNs);
         }
@@ -164,7 +164,7 @@ final class TlsTransportConnect implements TransportConnect {
             return text + ": "
                     + (open != null
                             ? open.obstacle()
-                            : address != null ? "its name was not found in time" : "not tried");
+                            : address != null ? "DNS lookup of its name timed out" : "not tried");
         }
 
         void close() {

@@ -284,8 +284,9 @@ class ClusterLeaderChangeTest {
                         return removal;
                     }))
                     .isInstanceOf(StowageException.class)
-                    .hasMessage("another member of the cluster took the lead before an answer came, so the outcome is "
-                            + "unknown; look at the state, then try again");
+                    .hasMessage(
+                            "the cluster's leader changed before a reply arrived, so the outcome is unknown; check the"
+                                    + " state, then try again");
         }
     }
 

@@ -125,9 +125,8 @@ class ClusterTransportTest {
         cluster.refuse(ResultCode.WRONG_CLUSTER, Reason.NONE, "");
         assertThatThrownBy(() -> StowageClient.connect(context().clusterId(new UUID(9, 9))))
                 .isInstanceOf(StowageException.class)
-                .hasMessage(
-                        "the server refused the session: the command names another cluster and nothing was changed; "
-                                + "check the cluster UUID")
+                .hasMessage("the server refused the session: the command names another cluster and nothing was changed;"
+                        + " check the cluster UUID")
                 .extracting(failure -> ((StowageException) failure).result())
                 .isEqualTo(ResultCode.WRONG_CLUSTER);
     }
@@ -138,9 +137,8 @@ class ClusterTransportTest {
         try (StowageClient first = StowageClient.connect(context())) {
             assertThatThrownBy(() -> StowageClient.connect(context()))
                     .isInstanceOf(StowageException.class)
-                    .hasMessage(
-                            "the cluster refused the session: as many sessions as it takes are open; close some, or "
-                                    + "start it with a higher limit")
+                    .hasMessage("the cluster refused the session: its session limit is reached; close some sessions, or"
+                            + " restart it with a higher limit")
                     .extracting(failure -> ((StowageException) failure).result())
                     .isEqualTo(ResultCode.BUSY);
             assertThat(first.state()).isEqualTo(StowageClient.State.OPEN);
@@ -153,9 +151,9 @@ class ClusterTransportTest {
         assertThatThrownBy(() ->
                         LateConnect.at(ConnectState.AWAIT_PUBLICATION, context().connectTimeoutNs(timeoutNs), waiting))
                 .isInstanceOf(StowageException.class)
-                .hasMessage(
-                        "no session with " + cluster.channel() + " within 700 ms (AWAIT_PUBLICATION): none of these "
-                                + "members was reached; start them, or check hosts and ports");
+                .hasMessage("no session with " + cluster.channel()
+                        + " within 700 ms (AWAIT_PUBLICATION): none of these members is reachable; start them, or"
+                        + " check hosts and ports");
     }
 
     @Test
@@ -282,8 +280,8 @@ class ClusterTransportTest {
 
             // then
             assertThat(heard.getFirst())
-                    .isEqualTo("session lost: no leader of " + cluster.channel()
-                            + " was found in time; check that a majority of its members runs");
+                    .isEqualTo("session lost: timed out looking for the leader of " + cluster.channel()
+                            + "; check that a majority of its members is running");
 
             // and when
             cluster.start();

@@ -122,9 +122,8 @@ class ConnectTimeoutTest {
         // when
         assertThatThrownBy(() -> connecting.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage(
-                        "no session on aeron:ipc within 8000 ms (AWAIT_PUBLICATION): no server listens there; start "
-                                + "it or check the channel");
+                .hasMessage("no session on aeron:ipc within 8000 ms (AWAIT_PUBLICATION): no server is listening there;"
+                        + " start it or check the channel");
 
         // then
         assertInTime();
@@ -138,8 +137,8 @@ class ConnectTimeoutTest {
 
         assertThatThrownBy(() -> connecting.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no session on aeron:udp?endpoint=unanswered.test:5707 within 8000 ms (ADD_SUBSCRIPTION): "
-                        + "the name service did not answer; check the host name, or use an address");
+                .hasMessage("no session on aeron:udp?endpoint=unanswered.test:5707 within 8000 ms (ADD_SUBSCRIPTION):"
+                        + " DNS lookup timed out; check the host name, or use an IP address");
 
         assertInTime();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
@@ -153,8 +152,8 @@ class ConnectTimeoutTest {
 
         assertThatThrownBy(() -> connecting.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no session with cluster:0=unanswered.test:5710 within 8000 ms: the name service did not "
-                        + "answer; check the host names, or use addresses");
+                .hasMessage("no session with cluster:0=unanswered.test:5710 within 8000 ms: DNS lookup timed out; check"
+                        + " the host names, or use IP addresses");
 
         assertInTime();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
@@ -219,9 +218,8 @@ class ConnectTimeoutTest {
 
         assertThatThrownBy(() -> Connecting.CHUNK.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage(
-                        "no session on datagram:unanswered.test:5708 within 8000 ms (SEND_CONNECT_REQUEST): the name "
-                                + "service did not answer; check the host name, or use an address");
+                .hasMessage("no session on datagram:unanswered.test:5708 within 8000 ms (SEND_CONNECT_REQUEST): DNS"
+                        + " lookup timed out; check the host name, or use an IP address");
 
         assertInTime();
     }
@@ -235,8 +233,9 @@ class ConnectTimeoutTest {
 
         assertThatThrownBy(() -> connecting.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no media driver in " + directory + " (the one that made its cnc.dat has ended, or is "
-                        + "starting); start the server on this host, or tell its Aeron directory");
+                .hasMessage("no media driver in " + directory
+                        + " (the driver that created its cnc.dat has stopped, or is still starting); start the server"
+                        + " on this host, or specify its Aeron directory");
 
         assertInTime();
     }
@@ -251,8 +250,9 @@ class ConnectTimeoutTest {
 
         assertThatThrownBy(() -> Connecting.SESSION.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no media driver in " + directory + " (another user's, who alone may use it); start the "
-                        + "server on this host, or tell its Aeron directory");
+                .hasMessage("no media driver in " + directory
+                        + " (the directory is accessible only to another user); start the server on this host, or"
+                        + " specify its Aeron directory");
     }
 
     @ParameterizedTest
@@ -295,8 +295,9 @@ class ConnectTimeoutTest {
 
             assertThatThrownBy(() -> connecting.call(context))
                     .isInstanceOf(StowageException.class)
-                    .hasMessage("the server on aeron:ipc opened a session, but did not answer in it within 8000 ms; "
-                            + "check that it runs");
+                    .hasMessage(
+                            "the server on aeron:ipc opened a session, but did not answer in it within 8000 ms; check"
+                                    + " that it is running");
         }
 
         assertInTime();
@@ -328,7 +329,7 @@ class ConnectTimeoutTest {
         // when
         assertThatThrownBy(() -> connecting.call(context))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("session lost: the server's end of the session is gone; check that it runs");
+                .hasMessage("session lost: the server's end of the session is gone; check that it is running");
 
         // then
         assertInTime();

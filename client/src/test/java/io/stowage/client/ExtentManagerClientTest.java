@@ -312,7 +312,7 @@ class ExtentManagerClientTest {
                     client.poll();
                     return !after.opened().isEmpty() && client.isReady();
                 });
-                assertThat(heard).anyMatch(line -> line.contains(first.directory() + " was started again"));
+                assertThat(heard).anyMatch(line -> line.contains(first.directory() + " was restarted"));
             } finally {
                 Files.move(aside, Path.of(first.directory()));
             }
@@ -334,8 +334,8 @@ class ExtentManagerClientTest {
                 return server.opened().size() == 2 && client.isReady();
             });
             assertThat(heard)
-                    .anyMatch(line -> line.contains("this process stood still"))
-                    .noneMatch(line -> line.contains("make a new one") || line.contains("FATAL"));
+                    .anyMatch(line -> line.contains("this process stalled"))
+                    .noneMatch(line -> line.contains("create a new one") || line.contains("FATAL"));
         }
     }
 
@@ -352,8 +352,8 @@ class ExtentManagerClientTest {
         try (ExtentManagerClient client = ExtentManagerClient.asyncConnect(context)) {
             pollUntil(
                     client,
-                    "the Aeron client that the application gave (SessionContext.aeron) is closed, and the SDK replaces only"
-                            + " its own; close this client, and connect again with an open Aeron");
+                    "the Aeron client supplied by the application (SessionContext.aeron) is closed, and the SDK"
+                            + " replaces only clients that it created; close this client, and reconnect with an open Aeron");
         }
     }
 }

@@ -32,9 +32,9 @@ class ResultTextTest {
     @Test
     void shouldWriteSizesAsPeopleDoUnlessThatHidesTheDifference() {
         assertThat(ResultText.of(ResultCode.NO_SPACE, Reason.REBUILD_HEADROOM, 200L << 20, 3L << 29))
-                .startsWith("an extent needs 1.5 GiB, and new data may take only 200 MiB more: ");
+                .startsWith("an extent needs 1.5 GiB, but new data may use only 200 MiB more: ");
         assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NOT_RESERVED, 1 << 28, (1 << 28) + 1))
-                .startsWith("only 268,435,456 bytes are reserved and 268,435,457 bytes would be");
+                .startsWith("only 268,435,456 bytes are reserved but 268,435,457 bytes would be");
     }
 
     @Test
@@ -52,23 +52,22 @@ class ResultTextTest {
     @Test
     void shouldNameTheFigures() {
         assertThat(ResultText.of(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 9, 8))
-                .isEqualTo("incarnation 8 is older than the known 9; stop it, or start it with a higher one");
+                .isEqualTo("incarnation 8 is older than the current 9; stop it, or restart it with a higher one");
         assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NODE_HAS_CHUNKS, 0, 3))
                 .isEqualTo("the node still has 3 chunks; remove them first");
         assertThat(ResultText.of(ResultCode.LICENCE_EXCEEDED, Reason.LICENCE_EXPIRED, 0, 0))
                 .isEqualTo("the licence expired at 1970-01-01T00:00:00Z; renew it");
         assertThat(ResultText.of(ResultCode.MALFORMED, Reason.PROTOCOL_VERSION, 1 << 16, 2 << 8))
                 .isEqualTo(
-                        "the protocol version 0.2.0 does not fit the server's 1.0.0; use builds of the same major version");
+                        "protocol version 0.2.0 is incompatible with the server's 1.0.0; use builds of the same major version");
         assertThat(ResultText.of(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, 32, 33))
-                .isEqualTo(
-                        "an extent of 33 segments, existing ones among them, is above the limit of 32; ask for fewer");
+                .isEqualTo("an extent of 33 segments, including existing ones, exceeds the limit of 32; ask for fewer");
         assertThat(ResultText.of(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, 32, 3))
-                .isEqualTo("the resiliency is not valid; tell either replicas or an erasure code of data and parity"
-                        + " shards, of at most 32 segments in all");
+                .isEqualTo("the resiliency is not valid; specify either replicas or data and parity shards, with at"
+                        + " most 32 segments in total");
         assertThat(ResultText.of(ResultCode.UNKNOWN_CHUNK, Reason.UNKNOWN_CHUNK_IN_ROW, 0, 99))
-                .isEqualTo("chunk 99 is named and not known; list the chunks, and leave it out");
+                .isEqualTo("chunk 99 is unknown; list the chunks, and omit this one");
         assertThat(ResultText.of(ResultCode.NO_SPACE, Reason.NONE, 0, 0))
-                .isEqualTo("too few chunks have the space; ask for less or add space");
+                .isEqualTo("too few chunks have enough free space; ask for less or add space");
     }
 }

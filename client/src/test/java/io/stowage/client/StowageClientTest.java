@@ -124,7 +124,7 @@ class StowageClientTest {
                 return client.state() == StowageClient.State.LOST;
             });
 
-            assertThat(client.lossText()).contains("started again");
+            assertThat(client.lossText()).contains("restarted");
             waiting.until("the probe's handshake is ended", () -> server.closes() == 1);
         }
     }
@@ -195,8 +195,8 @@ class StowageClientTest {
         Files.writeString(file, "CHUNK=" + "00".repeat(16) + "\n");
         assertThatThrownBy(() -> StowageClient.connect(context().secretsFile(file)))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("the secrets file " + file + " has no secret of OPERATOR; 'stowage init' writes a file for "
-                        + "each kind of machine");
+                .hasMessage("the secrets file " + file
+                        + " has no secret for OPERATOR; 'stowage init' writes a file for each kind of machine");
 
         // when: told otherwise later
         StowageClient.connect(context().secretsFile(file).secret(SECRET)).close();
@@ -253,9 +253,8 @@ class StowageClientTest {
     void shouldSayThatTheClusterIsAnother() {
         assertThatThrownBy(() -> StowageClient.connect(context().clusterId(new UUID(9, 9))))
                 .isInstanceOf(StowageException.class)
-                .hasMessage(
-                        "the server refused the session: the command names another cluster and nothing was changed; "
-                                + "check the cluster UUID");
+                .hasMessage("the server refused the session: the command names another cluster and nothing was changed;"
+                        + " check the cluster UUID");
     }
 
     @Test
@@ -264,8 +263,8 @@ class StowageClientTest {
         final SessionContext context = context().connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(700));
         assertThatThrownBy(() -> LateConnect.at(ConnectState.AWAIT_CHALLENGE, context, waiting))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no session on aeron:ipc within 700 ms (AWAIT_CHALLENGE): the server did not answer; check "
-                        + "that it runs and can reach aeron:ipc");
+                .hasMessage("no session on aeron:ipc within 700 ms (AWAIT_CHALLENGE): the server did not answer; check"
+                        + " that it is running and can reach aeron:ipc");
     }
 
     @Test
@@ -296,8 +295,8 @@ class StowageClientTest {
         final SessionContext context = context().streamId(4711).connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(300));
         assertThatThrownBy(() -> LateConnect.at(ConnectState.AWAIT_PUBLICATION, context, waiting))
                 .isInstanceOf(StowageException.class)
-                .hasMessage("no session on aeron:ipc within 300 ms (AWAIT_PUBLICATION): no server listens there; start "
-                        + "it or check the channel");
+                .hasMessage("no session on aeron:ipc within 300 ms (AWAIT_PUBLICATION): no server is listening there;"
+                        + " start it or check the channel");
     }
 
     @Test
@@ -368,7 +367,8 @@ class StowageClientTest {
                 client.poll(IGNORE);
                 return client.state() == StowageClient.State.LOST;
             });
-            assertThat(client.lossText()).isEqualTo("the server's end of the session is gone; check that it runs");
+            assertThat(client.lossText())
+                    .isEqualTo("the server's end of the session is gone; check that it is running");
         }
     }
 
@@ -393,13 +393,12 @@ class StowageClientTest {
                         "'carrier:pigeon' is not an Aeron channel; write aeron:ipc or aeron:udp?endpoint=host:5707, or "
                                 + "cluster:0=host0:5710,1=host1:5710,2=host2:5710");
         assertThatThrownBy(() -> context().role(Role.EXTENT_MANAGER).conclude())
-                .hasMessage("an extent manager needs an id; tell a positive senderId");
+                .hasMessage("an extent manager needs an id; set a positive senderId");
         assertThatThrownBy(() -> context().role(Role.CHUNK).conclude())
                 .hasMessage(
-                        "an extent manager or chunk needs an incarnation; tell a positive one, raised at each restart");
+                        "an extent manager or chunk needs an incarnation; set a positive one and increase it at each restart");
         final SessionContext used = context().conclude();
-        assertThatThrownBy(used::conclude)
-                .hasMessage("the context was concluded before; make a new one for each client");
+        assertThatThrownBy(used::conclude).hasMessage("the context was already used; create a new one for each client");
         assertThat(used.secret(SECRET).toString()).contains("hasSecret=true").doesNotContain("not told");
     }
 
@@ -411,6 +410,6 @@ class StowageClientTest {
         assertThatThrownBy(() -> StowageClient.connect(nowhere))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no media driver in " + DRIVER.directory()
-                        + "-none (it has no cnc.dat); start the server on this host, or tell its Aeron directory");
+                        + "-none (it has no cnc.dat); start the server on this host, or specify its Aeron directory");
     }
 }

@@ -206,7 +206,7 @@ class ExamplesTest {
         assertThat(daemon.waitFor()).isEqualTo(1);
         assertThat(output("daemon-1"))
                 .isEqualTo("the secrets file " + ofAnother
-                        + " has no secret of CHUNK; 'stowage init' writes a file for each kind of machine\n");
+                        + " has no secret for CHUNK; 'stowage init' writes a file for each kind of machine\n");
     }
 
     private static boolean areReported(final BlockingOperator operator, final int extents) {

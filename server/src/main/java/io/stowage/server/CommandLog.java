@@ -79,8 +79,8 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         batch.forEach(this);
         // What was applied is what is in the journal, to the byte.
         if (position != appender.position()) {
-            throw new IllegalStateException("the state stands at position " + position + " but the journal at "
-                    + appender.position() + "; restart the server, which replays the journal");
+            throw new IllegalStateException("the state is at position " + position + " but the journal at "
+                    + appender.position() + "; restart the server to replay the journal");
         }
     }
 

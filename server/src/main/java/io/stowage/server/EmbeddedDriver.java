@@ -87,8 +87,8 @@ public final class EmbeddedDriver implements AutoCloseable {
                     errorHandler);
         } catch (final ActiveDriverException e) {
             throw new ServerException(
-                    "a media driver runs in " + directory
-                            + " already; choose another aeron directory, or use that driver instead of an embedded one",
+                    "a media driver is already running in " + directory
+                            + "; choose another aeron directory, or use that driver instead of an embedded one",
                     e);
         } catch (final RuntimeException e) {
             throw new ServerException(
@@ -99,8 +99,8 @@ public final class EmbeddedDriver implements AutoCloseable {
             // What the virtual machine says where a mapped file has no room on its disk.
             throw new ServerException(
                     "the file system of " + directory
-                            + " has too little room for the media driver; make it larger (of a"
-                            + " container: --shm-size 2g), or choose another aeron directory",
+                            + " has too little free space for the media driver; enlarge it (in a container: --shm-size"
+                            + " 2g), or choose another aeron directory",
                     full);
         }
     }
@@ -120,7 +120,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     static int counterBytes(final int sessions) {
         if (sessions > MAX_SESSIONS) {
             throw new ServerException("session.max-sessions can be at most " + MAX_SESSIONS
-                    + ", for which a media driver has counters, not " + sessions);
+                    + " (the media driver's counter limit), not " + sessions);
         }
         final long wanted = (long) sessions * COUNTERS_OF_A_SESSION * CountersReader.COUNTER_LENGTH;
         return Math.clamp(

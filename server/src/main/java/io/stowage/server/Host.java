@@ -165,7 +165,7 @@ public final class Host {
         }
         isClosing = true;
         status.leadsWhen(() -> false);
-        status.waitsFor(() -> "another start: it stops");
+        status.waitsFor(() -> "a restart: it is shutting down");
         final Throwable failed = opened.closeAll(null);
         onClosed.run();
         switch (failed) {

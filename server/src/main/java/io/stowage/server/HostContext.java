@@ -238,7 +238,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     /** Ends the time of changes, and checks what servers and members have in common. */
     protected final void concludeHost() {
         config.conclude();
-        require(directory != null, "directory is not set: say where the state shall be kept");
+        require(directory != null, "directory is not set: specify the data directory");
         // These check themselves when they are made: better now than half way through the start.
         limits();
         snapshots();

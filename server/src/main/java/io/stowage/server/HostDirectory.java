@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class HostDirectory {
     /** What to do with a member whose state is not that of a majority. */
     public static final String DIVERGED_ADVICE =
-            "give it a state from the others: 'stowage cluster replace-member', or start it with nothing but its"
-                    + " configuration and secrets in the folder";
+            "reseed it from the other members with 'stowage cluster replace-member', or start it with"
+                    + " only its configuration and secrets in the data directory";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(HostDirectory.class);
     private static final String GIVEN_AWAY = "given-away";
@@ -71,8 +71,8 @@ public final class HostDirectory {
         if (journal.lostSinceClose()) {
             throw new ServerException("the journal in " + directory + " ends at position "
                     + journal.recovery().position()
-                    + " but was longer when it was closed: acknowledged commands are missing; restore its files from a"
-                    + " backup, or remove the file journal.mark there to go on without them");
+                    + " but was longer when it was closed: acknowledged commands are missing; restore its files"
+                    + " from a backup, or remove the file journal.mark there to continue without them");
         }
     }
 
@@ -81,13 +81,13 @@ public final class HostDirectory {
         final Path directory = ctx.directory();
         if (engine.position() > 0 && !engine.isStarted()) {
             throw new ServerException("the journal in " + directory
-                    + " does not begin with the start of a cluster; it is of another program, or its beginning is missing:"
-                    + " restore it from a backup");
+                    + " does not begin with the start of a cluster; it belongs to another program, or its"
+                    + " beginning is missing: restore it from a backup");
         }
         if (engine.isStarted() && ctx.startAfresh().length > 0) {
             throw new ServerException("the directory " + directory
-                    + " has a state already and cannot be started afresh: start the server without that, or choose an empty"
-                    + " directory");
+                    + " already has a state and cannot be started afresh: start the server without that option, or"
+                    + " choose an empty directory");
         }
         if (engine.isStarted()) {
             requireCluster(directory, new UUID(engine.clusterHigh(), engine.clusterLow()), ctx.clusterId());
@@ -130,7 +130,7 @@ public final class HostDirectory {
         try {
             Files.writeString(mark, what + '\n', StandardCharsets.UTF_8);
         } catch (final IOException e) {
-            LOGGER.error("the mark {} cannot be left: {}; do not start this member again", mark, e.getMessage());
+            LOGGER.error("cannot write the marker file {}: {}; do not start this member again", mark, e.getMessage());
         }
     }
 
@@ -138,10 +138,10 @@ public final class HostDirectory {
         final Path mark = directory.resolve(GIVEN_AWAY);
         if (Files.exists(mark)) {
             try {
-                throw new ServerException("the state in " + directory + " was given to others ("
+                throw new ServerException("the state in " + directory + " was handed over to other servers ("
                         + TextReader.read(mark).strip()
-                        + "), and both would promise the same space: start those. If they were given up for good, remove "
-                        + mark);
+                        + "), and running both would reserve the same space twice: start those instead. If they are"
+                        + " permanently retired, remove " + mark);
             } catch (final IOException e) {
                 throw new ServerException("the file " + mark + " cannot be read: " + e.getMessage(), e);
             }
@@ -151,9 +151,8 @@ public final class HostDirectory {
     private static void requireNotOfMember(final Path directory) {
         if (hasClusterState(directory)) {
             throw new ServerException("the directory " + directory
-                    + " is that of a member of a cluster: start it with the configuration of"
-                    + " that member, or make a server of its state: stowage cluster adopt --from " + directory
-                    + " --dir NEW");
+                    + " belongs to a cluster member: start it with that member's configuration, or convert it to a"
+                    + " standalone server: stowage cluster adopt --from " + directory + " --dir NEW");
         }
     }
 
@@ -161,9 +160,8 @@ public final class HostDirectory {
         final boolean wasMember = hasClusterState(directory) || has(directory, MEMBER_NUMBER);
         if (!wasMember && hasServerState(directory)) {
             throw new ServerException("the directory " + directory
-                    + " holds the state of a server that stood alone, and a member would begin"
-                    + " without it: put it back where it was, and make members of it there: stowage cluster adopt --from DIR"
-                    + " --members LIST --dir NEW");
+                    + " holds the state of a standalone server, which a member would ignore: move it back, and"
+                    + " convert it to a cluster there: stowage cluster adopt --from DIR --members LIST --dir NEW");
         }
     }
 
@@ -179,8 +177,8 @@ public final class HostDirectory {
 
     private static void requireCluster(final Path directory, final UUID found, final @Nullable UUID wanted) {
         if (wanted != null && !wanted.equals(found)) {
-            throw new ServerException("the directory " + directory + " is of cluster " + found + ", not of " + wanted
-                    + "; choose the directory of that cluster, or correct the configured cluster");
+            throw new ServerException("the directory " + directory + " belongs to cluster " + found + ", not " + wanted
+                    + "; choose that cluster's directory, or correct the configured cluster");
         }
     }
 
@@ -215,7 +213,7 @@ public final class HostDirectory {
             what = "this cannot be read: " + e.getMessage() + "; " + DIVERGED_ADVICE;
         }
         throw new ServerException(
-                "this member stopped because its state is not to be trusted: " + what + " (" + mark + ')');
+                "this member stopped because its state cannot be trusted: " + what + " (" + mark + ')');
     }
 
     /** A mapped file that finds no block takes the process down, and the first batch of a run is written before anything is reserved. */
@@ -228,8 +226,8 @@ public final class HostDirectory {
                     "the free space of " + directory + " cannot be read (" + e + "); check the file system", e);
         }
         if (free < neededBytes) {
-            throw new ServerException("the disk of " + directory + " has " + free + " bytes free, and " + neededBytes
-                    + " are needed to start (journal.min-free-bytes): make room and start again; nothing was changed");
+            throw new ServerException("the disk of " + directory + " has " + free + " bytes free, but " + neededBytes
+                    + " are needed to start (journal.min-free-bytes): free space and start again; nothing was changed");
         }
     }
 
@@ -239,8 +237,8 @@ public final class HostDirectory {
 
     private static ServerException numberFailed(final Path file, final IOException e) {
         return new ServerException(
-                "the file " + file + ", which says whose directory this is, can be neither read nor written ("
-                        + e.getMessage() + "); check its permissions, and that the disk has room",
+                "the file " + file + ", which identifies the owner of this directory, cannot be read or written ("
+                        + e.getMessage() + "); check permissions and free space",
                 e);
     }
 }

@@ -50,7 +50,8 @@ public final class LimitsFile {
             return config.limits();
         } catch (final IOException | IllegalArgumentException e) {
             throw new ServerException(
-                    "the file " + file + ", which says by which limits this directory was written, cannot be used ("
+                    "the file " + file
+                            + ", which records the limits that this directory was written with, cannot be used ("
                             + e.getMessage() + "); correct it, or restore it from a backup",
                     e);
         }
@@ -72,7 +73,7 @@ public final class LimitsFile {
         } catch (final IOException e) {
             throw new ServerException(
                     "the file " + file + " cannot be written (" + e.getMessage()
-                            + "); check its permissions, and that the disk has room",
+                            + "); check permissions and free space",
                     e);
         }
     }

@@ -40,8 +40,8 @@ final class MediaFilesWatch implements AutoCloseable {
             errorHandler.onError(
                     new ServerException(
                             "the files of the media driver in " + file.getParent()
-                                    + " were removed while the server runs: nobody new can connect until it is started again. Where"
-                                    + " systemd removes a user's files at his last logout (RemoveIPC), run the server as a system user"));
+                                    + " were removed while the server was running: new clients cannot connect until it is"
+                                    + " restarted. If systemd removes a user's files at logout (RemoveIPC), run the server as a system user"));
         }
     }
 

@@ -36,7 +36,7 @@ public final class OwnerOnly {
             try {
                 Files.setPosixFilePermissions(folder, PERMISSIONS);
             } catch (final IOException e) {
-                throw new ServerException(folder + " cannot be closed to other users (" + e + ")", e);
+                throw new ServerException(folder + " cannot be made inaccessible to other users (" + e + ")", e);
             }
         }
     }
@@ -49,8 +49,7 @@ public final class OwnerOnly {
     public static List<String> warnings(final Path folder) {
         try {
             return isPosix(folder) && !PERMISSIONS.containsAll(Files.getPosixFilePermissions(folder))
-                    ? List.of(
-                            "other users of this machine may look into " + folder + "; run 'chmod 700 " + folder + "'")
+                    ? List.of("other users of this machine can access " + folder + "; run 'chmod 700 " + folder + "'")
                     : List.of();
         } catch (final IOException unreadable) {
             // Whatever is wrong with it is told by whoever uses it.

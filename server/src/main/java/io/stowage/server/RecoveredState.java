@@ -46,10 +46,9 @@ record RecoveredState(
         boolean isOpen = false;
         try {
             if (engine.position() < changed) {
-                throw new ServerException(
-                        "the state at position " + changed + ", up to which the old limits count, was saved and"
-                                + " cannot be loaded; start with the old ones, which stand in "
-                                + LimitsFile.of(ctx.directory()));
+                throw new ServerException("the snapshot at position " + changed
+                        + ", where the limits were changed, cannot be loaded; start with the old limits, which are recorded in "
+                        + LimitsFile.of(ctx.directory()));
             }
             replay(ctx, journal, engine, progress);
             HostDirectory.requireSound(ctx, engine);
@@ -77,13 +76,13 @@ record RecoveredState(
             final boolean canRaiseIds = level >= RulesLevel.V0_3;
             if (isCopy && canRaiseIds) {
                 LOGGER.info(
-                        "{} is a copy: chunks that joined since it was made keep their ids, and new ones begin above them",
+                        "{} is a copy: chunks that joined since it was made keep their ids, and new chunks get higher ids",
                         ctx.directory());
                 entries.addRaiseChunkIds(batch, firstNewChunk(ctx, engine));
             } else if (isCopy) {
                 LOGGER.warn(
-                        "{} is a copy, and upgrade.level = hold keeps rules that cannot allow for that: if chunks joined since it"
-                                + " was made, they may get each other's ids; remove the setting before they start",
+                        "{} is a copy, and upgrade.level = hold keeps a feature level that cannot handle that:"
+                                + " chunks that joined since it was made may get each other's ids; remove the setting before they start",
                         ctx.directory());
             }
             engine.levelHeldBy(ctx.upgradePolicy() == UpgradePolicy.HOLD ? Long.MIN_VALUE : 0);
@@ -118,7 +117,7 @@ record RecoveredState(
         }
         final SnapshotStore store = new SnapshotStore(ctx.directory());
         if (store.newestPosition() < end) {
-            LOGGER.info("the limits have changed: the state at position {} is saved by the old ones first", end);
+            LOGGER.info("the limits have changed: first saving the state at position {} with the old limits", end);
             new SnapshotMaker(ctx.directory(), before)
                     .make(ReplayProgress.NONE)
                     .warnings()
@@ -130,7 +129,7 @@ record RecoveredState(
     private static ReplayProgress toldProgress(final Journal journal, final HostStatus status) {
         final AtomicLong replayed = new AtomicLong();
         final long end = journal.recovery().position();
-        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes are");
+        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes done");
         return (entries, position, timestampMs) -> replayed.set(position);
     }
 

@@ -202,8 +202,8 @@ final class ServerAgent implements Agent {
         final int workCount = invokeDriverAndClient();
         if (aeron.isClosed()) {
             throw fail(new ServerException(
-                    "the media driver is gone, or this process was stopped for longer than the liveness timeout;"
-                            + " start the server again"));
+                    "the media driver is gone, or this process stalled for longer than the liveness timeout;"
+                            + " restart the server"));
         }
         return workCount;
     }
@@ -276,7 +276,7 @@ final class ServerAgent implements Agent {
             hadSpace = hasSpace;
             counters.set(ServerCounter.DISK_FULL, hasSpace ? 0 : 1);
             if (hasSpace) {
-                LOGGER.info("there is space for the journal again: commands are taken");
+                LOGGER.info("the journal has free space again: commands are accepted");
             } else {
                 LOGGER.error(
                         "the journal's disk has {} bytes free, {} are needed: commands are refused until there is space",
@@ -311,7 +311,7 @@ final class ServerAgent implements Agent {
 
     private AgentTerminationException fail(final Throwable cause) {
         failure = cause;
-        LOGGER.error("the server stops: {}", cause.getMessage(), cause);
+        LOGGER.error("the server is stopping: {}", cause.getMessage(), cause);
         return new AgentTerminationException(cause);
     }
 }

@@ -232,8 +232,7 @@ final class ServerAssembly implements AutoCloseable {
             journal.giveUp();
             throw e;
         } catch (final SnapshotException | JournalException e) {
-            LOGGER.warn(
-                    "no snapshot of the end was made, so that the next start replays the journal: {}", e.getMessage());
+            LOGGER.warn("no snapshot was taken at shutdown, so the next start replays the journal: {}", e.getMessage());
         }
     }
 
@@ -251,8 +250,8 @@ final class ServerAssembly implements AutoCloseable {
         }
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
-                    "no secrets are configured: whoever can use this machine is accepted in any role, and nobody else{};"
-                            + " run 'stowage init --add-secrets'",
+                    "no secrets are configured: any local user is accepted in any role, and remote clients are"
+                            + " refused{}; run 'stowage init --add-secrets'",
                     udp == null
                                     || udp.host()
                                             .equals(UdpEndpoint.parse(
@@ -308,7 +307,8 @@ final class ServerAssembly implements AutoCloseable {
                     errors);
         } catch (final IOException e) {
             LOGGER.warn(
-                    "chunks cannot speak in datagrams to {}:{} ({}): free the port, or choose another one by server.datagram-port",
+                    "cannot listen for chunk datagrams on {}:{} ({}): free the port, or choose another with"
+                            + " server.datagram-port",
                     door.host(),
                     door.port(),
                     e.getMessage());
@@ -337,7 +337,7 @@ final class ServerAssembly implements AutoCloseable {
         } catch (final AeronException e) {
             throw new ServerException(
                     "no media driver answers in " + ctx.media().aeronDirectoryName() + " (" + e.getMessage()
-                            + "); start one there, or let the server bring its own",
+                            + "); start one there, or use the server's embedded driver",
                     e);
         }
     }
@@ -370,6 +370,6 @@ final class ServerAssembly implements AutoCloseable {
             idle.idle(aeron.conductorAgentInvoker().invoke() + (driverInvoker == null ? 0 : driverInvoker.invoke()));
         }
         throw new ServerException(
-                "the media driver did not bind UDP " + udp.host() + " in time; start again, or name a port");
+                "the media driver did not bind UDP " + udp.host() + " in time; start again, or specify a port");
     }
 }

@@ -58,7 +58,7 @@ public final class ServerErrorLog implements AutoCloseable {
                 Files.move(file, directory.resolve(PREVIOUS_FILE), StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (final IOException e) {
-            throw new ServerException("cannot put aside " + file + ": " + e.getMessage(), e);
+            throw new ServerException("cannot move aside " + file + ": " + e.getMessage(), e);
         }
         final MappedByteBuffer mapped = IoUtil.mapNewFile(file.toFile(), LENGTH);
         return new ServerErrorLog(

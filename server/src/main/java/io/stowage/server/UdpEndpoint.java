@@ -16,8 +16,8 @@ import java.nio.channels.DatagramChannel;
 public record UdpEndpoint(String host, int port) {
     /** Said by whoever listens beyond this machine. */
     public static final String OPEN_NETWORK =
-            "clients on other machines prove who they are, but nothing is encrypted or sealed on Aeron's way: see docs/operating/security.md for"
-                    + " TLS and WireGuard";
+            "remote clients are authenticated, but Aeron traffic is neither encrypted nor"
+                    + " integrity-protected: see docs/operating/security.md for TLS and WireGuard";
 
     public static UdpEndpoint parse(final String text) {
         try {

@@ -26,6 +26,6 @@ class DriverCountersTest {
         assertThatThrownBy(() -> EmbeddedDriver.counterBytes(131_073))
                 .isInstanceOf(ServerException.class)
                 .hasMessage(
-                        "session.max-sessions can be at most 131072, for which a media driver has counters, not 131073");
+                        "session.max-sessions can be at most 131072 (the media driver's counter limit), not 131073");
     }
 }

@@ -204,7 +204,7 @@ class FlippedByteTest {
             }
             warnings = restored.warnings();
         }
-        assertThat(warnings).as("byte %s", at).singleElement().asString().contains(" is left out: ");
+        assertThat(warnings).as("byte %s", at).singleElement().asString().contains(" is skipped: ");
         return Fate.LEFT_OUT;
     }
 

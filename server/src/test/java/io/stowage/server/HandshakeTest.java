@@ -84,7 +84,7 @@ class HandshakeTest {
                     client.handshake(other, Role.OPERATOR, 0, NO_SECRET),
                     ResultCode.WRONG_CLUSTER,
                     Reason.NONE,
-                    "this server is of cluster " + cluster + ", not of " + other
+                    "this server belongs to cluster " + cluster + ", not " + other
                             + "; check the address and the configured cluster");
             client.awaitUntil(() -> client.counter(ServerCounter.SESSIONS_REFUSED) == 1, "the refusal is not counted");
         }
@@ -101,7 +101,7 @@ class HandshakeTest {
                     RawClient.event(client.await()),
                     ResultCode.MALFORMED,
                     Reason.PROTOCOL_VERSION,
-                    "the server speaks protocol 0.1.0, the client 7.8.9; use a client of the same major version");
+                    "the server uses protocol 0.1.0, the client 7.8.9; use a client of the same major version");
         }
     }
 
@@ -113,7 +113,7 @@ class HandshakeTest {
                     client.handshake(server.clusterId(), Role.NULL_VAL, 0, NO_SECRET),
                     ResultCode.MALFORMED,
                     Reason.UNKNOWN_ROLE,
-                    "there is no such role; use one of the schema");
+                    "there is no such role; use a role that the schema defines");
         }
     }
 
@@ -125,7 +125,7 @@ class HandshakeTest {
                     client.handshake(server.clusterId(), Role.EXTENT_MANAGER, 0, NO_SECRET),
                     ResultCode.MALFORMED,
                     Reason.BAD_VALUE,
-                    "an extent manager connects with its id, which is not 0");
+                    "an extent manager must connect with a non-zero id");
         }
     }
 
@@ -141,7 +141,7 @@ class HandshakeTest {
                     second.handshake(server.clusterId(), Role.EXTENT_MANAGER, 8, NO_SECRET),
                     ResultCode.BUSY,
                     Reason.TOO_MANY_SESSIONS,
-                    "the server has its limit of 1 sessions; close some or raise the limit");
+                    "the server has reached its limit of 1 sessions; close some or raise the limit");
         }
     }
 

@@ -54,9 +54,8 @@ class HostFaultTest {
             ctx.media().aeronDirectoryName(server.aeronDirectoryName());
             assertThatThrownBy(() -> StandaloneServer.launch(ctx))
                     .isInstanceOf(ServerException.class)
-                    .hasMessage(
-                            "a media driver runs in " + server.aeronDirectoryName()
-                                    + " already; choose another aeron directory, or use that driver instead of an embedded one");
+                    .hasMessage("a media driver is already running in " + server.aeronDirectoryName()
+                            + "; choose another aeron directory, or use that driver instead of an embedded one");
             assertThat(server.isRunning()).isTrue();
         }
     }
@@ -88,8 +87,9 @@ class HostFaultTest {
             assertThat(terminated.await(60, TimeUnit.SECONDS)).isTrue();
             assertThat(server.isRunning()).isFalse();
             assertThat(server.failure())
-                    .hasMessage("the media driver is gone, or this process was stopped for longer than the liveness"
-                            + " timeout; start the server again");
+                    .hasMessage(
+                            "the media driver is gone, or this process stalled for longer than the liveness timeout;"
+                                    + " restart the server");
         }
         // and: the journal is whole, and the error is in the error log
         final int[] errors = new int[1];

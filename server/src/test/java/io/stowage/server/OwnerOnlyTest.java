@@ -32,8 +32,7 @@ class OwnerOnlyTest {
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
 
         assertThat(OwnerOnly.warnings(open))
-                .containsExactly(
-                        "other users of this machine may look into " + open + "; run 'chmod 700 " + open + "'");
+                .containsExactly("other users of this machine can access " + open + "; run 'chmod 700 " + open + "'");
         assertThat(permissions(OwnerOnly.createFolder(open))).isEqualTo("rwxr-xr-x");
     }
 

@@ -111,8 +111,8 @@ class RestartTest {
         assertThatThrownBy(() ->
                         StandaloneServer.launch(TestServers.context(directory).clusterId(other)))
                 .isInstanceOf(ServerException.class)
-                .hasMessage("the directory " + directory + " is of cluster " + cluster + ", not of " + other
-                        + "; choose the directory of that cluster, or correct the configured cluster");
+                .hasMessage("the directory " + directory + " belongs to cluster " + cluster + ", not " + other
+                        + "; choose that cluster's directory, or correct the configured cluster");
     }
 
     @Test
@@ -171,7 +171,7 @@ class RestartTest {
         assertThatThrownBy(() -> StandaloneServer.launch(broken))
                 .isInstanceOf(ServerException.class)
                 .hasMessageStartingWith("no media driver answers in " + directory.resolve("no-driver"))
-                .hasMessageEndingWith("; start one there, or let the server bring its own");
+                .hasMessageEndingWith("; start one there, or use the server's embedded driver");
         TestServers.launch(directory).close();
         assertThat(Files.exists(directory.resolve(ServerErrorLog.FILE))).isTrue();
     }
@@ -188,7 +188,7 @@ class RestartTest {
                 .isInstanceOf(ServerException.class)
                 .hasMessageStartingWith("the disk of " + directory + " has ")
                 .hasMessageEndingWith(
-                        " are needed to start (journal.min-free-bytes): make room and start again; nothing was changed");
+                        " are needed to start (journal.min-free-bytes): free space and start again; nothing was changed");
         TestServers.launch(directory).close();
     }
 

@@ -48,7 +48,7 @@ class ServerSettingsTest {
         ctx.conclude();
         assertThatThrownBy(ctx::conclude)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("the context was concluded already: use one for each launch");
+                .hasMessage("the context was already used: create one for each launch");
         assertThatThrownBy(() -> ctx.maxBatchCommands(1)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> ctx.sessions().maxSessions(1)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> ctx.media().endpoint("")).isInstanceOf(IllegalStateException.class);
@@ -56,7 +56,7 @@ class ServerSettingsTest {
 
     @Test
     void shouldSayWhatDoesNotFit() {
-        assertRefused(new StandaloneServer.Context(), "directory is not set: say where the state shall be kept");
+        assertRefused(new StandaloneServer.Context(), "directory is not set: specify the data directory");
         assertRefused(context().tickIntervalMs(0), "tickIntervalMs must be positive: 0");
         assertRefused(context().maxBatchCommands(0), "maxBatchCommands must be positive: 0");
         assertRefused(

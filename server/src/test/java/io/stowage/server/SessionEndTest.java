@@ -60,7 +60,7 @@ class SessionEndTest {
                     RawClient.event(client.await()),
                     sessionId,
                     ResultCode.CONFLICT,
-                    "nothing was heard for the session timeout; connect again, and send SessionKeepAlive when idle");
+                    "the session timed out; connect again, and send SessionKeepAlive when idle");
             client.open(server.clusterId());
             assertThat(client.sessionId).isGreaterThan(sessionId);
         }
@@ -114,10 +114,7 @@ class SessionEndTest {
             client.sendConnect(Protocol.VERSION);
 
             assertClosed(
-                    RawClient.event(client.await()),
-                    first,
-                    ResultCode.CONFLICT,
-                    "a new connect request took its place");
+                    RawClient.event(client.await()), first, ResultCode.CONFLICT, "a new connect request replaced it");
             client.await(ChallengeDecoder.TEMPLATE_ID);
         }
     }

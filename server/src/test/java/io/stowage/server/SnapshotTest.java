@@ -257,7 +257,7 @@ class SnapshotTest {
                     .as(damage)
                     .singleElement()
                     .asString()
-                    .contains("is left out");
+                    .contains("is skipped");
         }
     }
 

@@ -167,7 +167,7 @@ class TlsDoorTest {
         try (RawTlsClient client = new RawTlsClient(certified, server.tlsPort())) {
             assertThat(client.open(server.clusterId(), Role.MEMBER, 1, secret(Role.MEMBER))
                             .detail())
-                    .isEqualTo("members do not speak over TLS");
+                    .isEqualTo("members cannot connect over TLS");
         }
     }
 
@@ -189,7 +189,7 @@ class TlsDoorTest {
 
     @Test
     void shouldSayWhatIsWrongWithACertificate() {
-        assertRefused(server, new TlsFiles(other.ca(), null, null), "not of an authority that this client trusts");
+        assertRefused(server, new TlsFiles(other.ca(), null, null), "not signed by a CA that this client trusts");
         assertRefused(
                 server,
                 showing(authority.issue("old", "/OU=operator", "DNS:client", -1)),
@@ -214,7 +214,7 @@ class TlsDoorTest {
         try (StandaloneServer changing = StandaloneServer.launch(context("changing", files));
                 RawTlsClient before = new RawTlsClient(tls, changing.tlsPort())) {
             before.open(changing.clusterId(), Role.OPERATOR, 0, secret(Role.OPERATOR));
-            assertRefused(changing, trusting, "not made out to this name");
+            assertRefused(changing, trusting, "not match this host name");
             final Instant end = door(changing).expiry();
 
             // when
@@ -236,7 +236,7 @@ class TlsDoorTest {
                 own.certificate(), authority.client("operator").key());
         assertThatThrownBy(() -> StandaloneServer.launch(context("mixed", mixed)))
                 .isInstanceOf(ServerException.class)
-                .hasMessageContaining("is not that of the first certificate");
+                .hasMessageContaining("does not match the first certificate");
     }
 
     @Test
@@ -415,7 +415,7 @@ class TlsDoorTest {
             await(() -> polled.poll((frame, offset, length) -> true) >= 0
                     && door(impatient).connectionCount() == 1);
             assertThat(mute.getInputStream().readAllBytes()).hasSizeLessThan(100);
-            assertThat(lossOf(asleep)).contains("nothing was heard for the session timeout");
+            assertThat(lossOf(asleep)).contains("the session timed out");
             assertThat(polled.lossText()).isEmpty();
 
             impatient.close();

@@ -57,9 +57,8 @@ class ScenarioRunnerTest {
         // when, then
         assertThat(runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":4}"))
                 .contains("\"result\":\"FENCED\"")
-                .endsWith(
-                        "\"reason\":\"INCARNATION_TOO_OLD\",\"expected\":5,\"found\":4,"
-                                + "\"message\":\"incarnation 4 is older than the known 5; stop it, or start it with a higher one\"}");
+                .endsWith("\"reason\":\"INCARNATION_TOO_OLD\",\"expected\":5,\"found\":4,\"message\":\"incarnation 4"
+                        + " is older than the current 5; stop it, or restart it with a higher one\"}");
     }
 
     @ParameterizedTest

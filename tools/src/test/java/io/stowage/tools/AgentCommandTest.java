@@ -82,7 +82,7 @@ class AgentCommandTest {
             // then
             assertThat(server.run("agent", "--seconds", "0.1", "--chunks", "1", "--data-ip", "127.0.0.6")
                             .complaint(ExitCode.FAILED))
-                    .contains("does not say yet which chunk it is; start the agent once with --data-ip 127.0.0.7");
+                    .contains("has no chunk identity yet; start the agent once with --data-ip 127.0.0.7");
         }
     }
 

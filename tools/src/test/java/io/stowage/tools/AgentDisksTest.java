@@ -96,7 +96,7 @@ class AgentDisksTest {
 
             Files.writeString(file, "agent {");
             hangup.start().waitFor();
-            agent.await("not reloaded");
+            agent.await("reload failed");
 
             Files.writeString(file, disks.replace("%s", ", \"" + directory.resolve("disk-2") + '"'));
             hangup.start().waitFor();

@@ -92,7 +92,7 @@ class AgentIT {
             agent.await("is HEALTHY");
             first.kill();
             first.awaitExit();
-            agent.await("is lost; trying to reach it again");
+            agent.await("is lost; reconnecting");
 
             try (ServerProcess second = serve(there, port)) {
                 assertThat(second.isAlive()).isTrue();
@@ -118,7 +118,7 @@ class AgentIT {
             assumeFalse(said.contains("unshare"), () -> "no network namespaces here: " + said);
 
             assertThat(status).isEqualTo(ExitCode.FAILED);
-            assertThat(said).contains("this machine has no address yet under which others reach it");
+            assertThat(said).contains("this machine has no externally reachable address yet");
             assertThat(scratch.resolve("agent").resolve("agent.json")).doesNotExist();
         }
     }

@@ -132,7 +132,7 @@ class ClusterCommandsTest {
     @Test
     void shouldGiveNoNameTwiceAndNotGuessWhereTwoHaveOne() {
         assertThat(server.run("node", "rename", "n3", "N2").complaint(ExitCode.FAILED))
-                .contains("names node 2 (10.0.0.2) already");
+                .contains("is already the name of node 2 (10.0.0.2)");
         server.run("node", "rename", "n3", "N3").text();
 
         server.run("node", "register", "10.0.0.9", "--name", "n2", "--zone", "z1", "--rack", "r2")
@@ -327,7 +327,7 @@ class ClusterCommandsTest {
         assertThat(server.run("config", "set", "EXTENT_BYTES", "256").complaint(ExitCode.FAILED))
                 .endsWith("; write '256 MiB' if that is meant");
         assertThat(server.run("alloc", "--segment-size", "100").complaint(ExitCode.OK))
-                .isEqualTo("warning: a segment has 100 B; write '100 MiB' if that is meant");
+                .isEqualTo("warning: the segment size is 100 B; write '100 MiB' if you meant that");
     }
 
     @Test
@@ -337,7 +337,7 @@ class ClusterCommandsTest {
                 directory.resolve("allocated.json"),
                 ("\uFEFF" + allocated.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(server.run("free", "--from", file.toString()).text()).startsWith("3 segments, 768 MiB, given back");
+        assertThat(server.run("free", "--from", file.toString()).text()).startsWith("3 segments, 768 MiB, released");
     }
 
     @Test
@@ -384,7 +384,7 @@ class ClusterCommandsTest {
         server.run("alloc", "--replicas", "3", "--thick").text();
 
         assertThat(server.run("free", "--thick", "--chunks", "2").text())
-                .isEqualTo("1 segment, 256 MiB, given back; 512 MiB stay reserved for extent manager 1000\n");
+                .isEqualTo("1 segment, 256 MiB, released; 512 MiB remain reserved for extent manager 1000\n");
 
         assertThat(values(server.run("chunk", "list", "--json").json(), "capacityAllocated"))
                 .containsExactly(Long.toString(SEGMENT), "0", Long.toString(SEGMENT));
@@ -397,9 +397,8 @@ class ClusterCommandsTest {
         assertThat(refused.out()).isEmpty();
         assertThat(refused.complaint(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, ")
-                .contains(
-                        "an extent needs 4 nodes with >= 256 MiB above the reserve of 5 %; 3 have it; add nodes, or ask for"
-                                + " fewer replicas; 'stowage explain --position ");
+                .contains("an extent needs 4 nodes with >= 256 MiB above the reserve of 5 %; 3 have it; add nodes, or"
+                        + " ask for fewer replicas; for details, run 'stowage explain --position ");
         assertThat(server.run("status", "--json")
                         .json()
                         .get("capacityAllocated")
@@ -420,8 +419,8 @@ class ClusterCommandsTest {
         assertThat(refused.out()).isEmpty();
         assertThat(refused.complaint(ExitCode.FAILED))
                 .startsWith(
-                        "stowage: nothing was reserved (5,461 of 10,000 extents fitted and were given back), NO_SPACE: ")
-                .contains("of the 10,000 extents of a request all are granted or none");
+                        "stowage: nothing was reserved (5,461 of 10,000 extents fitted and were released), NO_SPACE: ")
+                .contains("the 10,000 extents of a request are granted all or nothing");
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
                 .containsExactly("0");
 
@@ -449,8 +448,9 @@ class ClusterCommandsTest {
         assertThat(granted).isBetween(5_462, 9_999);
         assertThat(json.get("extents")).hasSize(granted);
         assertThat(part.complaint(ExitCode.FAILED))
-                .startsWith("stowage: only " + String.format(Locale.ROOT, "%,d", granted)
-                        + " of 10,000 extents were reserved, PARTIAL: after those before it, an extent needs 3 nodes");
+                .startsWith(
+                        "stowage: only " + String.format(Locale.ROOT, "%,d", granted)
+                                + " of 10,000 extents were reserved, PARTIAL: after the preceding extents, an extent needs 3 nodes");
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
                 .containsExactly(Long.toString(3L * granted * (128 << 20)));
 
@@ -470,8 +470,9 @@ class ClusterCommandsTest {
         }
         assertThat(server.run("alloc").complaint(ExitCode.FAILED))
                 .startsWith(
-                        "stowage: nothing was reserved, no chunk is usable: all 3 are in maintenance; held back: chunk 1 is on node n1 in")
-                .contains("; end a maintenance with 'stowage node maintenance NODE off'; 'stowage explain ");
+                        "stowage: nothing was reserved, no chunk is usable: all 3 are in maintenance; unavailable: chunk 1 is on node n1 in")
+                .contains(
+                        "; end maintenance with 'stowage node maintenance NODE off'; for details, run 'stowage explain ");
 
         server.run("node", "maintenance", "1", "off").text();
         server.run("chunk", "isolate", "1", "on").text();
@@ -480,8 +481,8 @@ class ClusterCommandsTest {
 
         server.run("pool", "create", "flash").text();
         assertThat(server.run("alloc", "--pool", "flash").complaint(ExitCode.FAILED))
-                .startsWith("stowage: nothing was reserved, no chunk is usable: the pool has none of the 3 registered"
-                        + " ones; ");
+                .startsWith(
+                        "stowage: nothing was reserved, no chunk is usable: none of the 3 registered chunks is in the pool; ");
     }
 
     @Test
@@ -493,9 +494,9 @@ class ClusterCommandsTest {
 
         final String[] both = {
             "extent needs 3 nodes with >= 256 MiB above the reserve of 5 %; 2 have it",
-            "held back: chunk 3 is on node n3 in maintenance"
+            "unavailable: chunk 3 is on node n3 in maintenance"
         };
-        assertThat(refused).contains(both).contains("end a maintenance").doesNotContain("add ");
+        assertThat(refused).contains(both).contains("end maintenance").doesNotContain("add ");
         final String position = refused.replaceAll(".*--position (\\d+).*", "$1");
         assertThat(Cli.run("explain", "--dir", directory.toString(), "--position", position)
                         .text())
@@ -574,12 +575,10 @@ class ClusterCommandsTest {
                 server.run("alloc", "--count", "22", "--replicas", "2", "--thick", "--segment-size", "64GiB");
 
         assertThat(refused.complaint(ExitCode.FAILED))
-                .startsWith(
-                        "stowage: nothing was reserved, NO_SPACE: after those before it, an extent needs 128 GiB, and new data may take"
-                                + " only 76.8 GiB more: 51.2 GiB are missing; the rest ")
-                .contains(
-                        "stays free, so that what is lost can be rebuilt; free or add space, or lower"
-                                + " REBUILD_HEADROOM_MAX_PPM or REBUILD_HEADROOM; of the 22 extents of a request all are granted or none");
+                .startsWith("stowage: nothing was reserved, NO_SPACE: after the preceding extents, an extent needs 128"
+                        + " GiB, but new data may use only 76.8 GiB more (51.2 GiB short); the rest ")
+                .contains("is reserved for rebuilds; free or add space, or lower REBUILD_HEADROOM_MAX_PPM or"
+                        + " REBUILD_HEADROOM; the 22 extents of a request are granted all or nothing");
     }
 
     @Test
@@ -588,7 +587,7 @@ class ClusterCommandsTest {
                 server.run("alloc", "--replicas", "3", "--thick", "--segment-size", "2TiB", "--json");
 
         assertThat(refused.complaint(ExitCode.FAILED))
-                .contains("with >= 2 TiB above the reserve of 5 %; none has it; without room: 3 chunks");
+                .contains("with >= 2 TiB above the reserve of 5 %; none has it; out of space: 3 chunks");
         final JsonNode json = Cli.parse(refused.out());
         assertThat(json.get("granted").intValue()).isZero();
         assertThat(json.get("funnel").get("healthy").intValue()).isEqualTo(3);

@@ -58,6 +58,6 @@ class DiskHealthTest {
         assertThat(Cli.run("explain", "--position", Long.toString(log.last()), directory.toString())
                         .text()
                         .replaceAll("\\s+", " "))
-                .contains("chunk 2 is ailing, and counts with 10 % of its capacity");
+                .contains("chunk 2 is degraded and is weighted at 10 % of its capacity");
     }
 }

@@ -261,7 +261,7 @@ class ExplainCommandTest {
         for (final String rules : List.of("", TODAY)) {
             assertThat(explain(rules + burst).text().replaceAll("\\s+", " "))
                     .contains("SPACE_UNSETTLED", "wait for the next report")
-                    .doesNotContain("adding", "add space", "none of what can be tried");
+                    .doesNotContain("adding", "add space", "none of the changes that were tried");
         }
     }
 
@@ -274,7 +274,7 @@ class ExplainCommandTest {
         assertThat(waysOut(refused))
                 .containsExactly(
                         "asking for segments of at most 194 MiB",
-                        "leaving room for the rebuild of a brick only",
+                        "reserving space to rebuild only a brick",
                         "adding a chunk of 1 GiB in another rack of zone z1");
         shouldGrant(before + reserve(2, item(1, 1, 194, "")));
         shouldGrant(before + set("REBUILD_HEADROOM", 3) + reserve(2, item(1, 1, 256, "")));
@@ -291,8 +291,8 @@ class ExplainCommandTest {
                 .containsExactly(
                         "asking for 1 replica",
                         "asking for segments of at most 9 MiB",
-                        "leaving at most 9 % of the pool for rebuilds",
-                        "leaving nothing for rebuilds",
+                        "reserving at most 9 % of the pool for rebuilds",
+                        "reserving no space for rebuilds",
                         "adding a chunk of 1 GiB on another node");
         shouldGrant(before + set("REBUILD_HEADROOM_MAX_PPM", 90_000) + reserve(2, item(3, 1, 16, "")));
     }
@@ -310,7 +310,7 @@ class ExplainCommandTest {
         assertThat(explain(small() + reserve(1, item(33, 1, 16, ""))).text())
                 .contains(
                         "MALFORMED / BAD_RESILIENCY",
-                        "an extent has at most 32 segments, existing ones among them, not 33");
+                        "an extent can have at most 32 segments, including existing ones, not 33");
         assertThat(explain(small() + reserve(0, item(3, 1, 16, ""))).text())
                 .contains("MALFORMED / BAD_VALUE: the value 0 is outside its range");
     }
@@ -370,7 +370,7 @@ class ExplainCommandTest {
         assertThat(ofVersion("7", "5").complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: extent manager 7 has reserved nothing under version 5; its versions are 3, 4");
         assertThat(ofVersion("8", "4").complaint(ExitCode.FAILED))
-                .isEqualTo("stowage: extent manager 8 has reserved nothing; those that have are 7");
+                .isEqualTo("stowage: extent manager 8 has no reservations; extent managers with reservations: 7");
     }
 
     private Cli.Result ofVersion(final String em, final String version) {
@@ -383,8 +383,8 @@ class ExplainCommandTest {
                 ScenarioJournal.write(directory, small() + reserve(1, item(3, 1, 16, "")) + set("REBUILD_HEADROOM", 1));
 
         assertThat(complaint(log.last()))
-                .isEqualTo("stowage: position " + log.last() + " is that of a SetConfig, not of a reservation;"
-                        + " the last one before it is at " + log.fromEnd(1));
+                .isEqualTo("stowage: position " + log.last()
+                        + " holds a SetConfig, not a reservation; the last one before it is at " + log.fromEnd(1));
         assertThat(complaint(log.last() - 1))
                 .isEqualTo("stowage: there is no entry at position " + (log.last() - 1) + "; the nearest are "
                         + log.fromEnd(1) + " (ReserveForAllocation) and " + log.last() + " (SetConfig)");
@@ -398,10 +398,10 @@ class ExplainCommandTest {
         assertThat(complaint(1))
                 .isEqualTo("stowage: there is no journal in " + directory + "; name the data directory of a server");
         assertThat(Cli.run("explain", directory.toString()).complaint(ExitCode.USAGE))
-                .startsWith("stowage: which request? Name its --position, or --em and --space-version");
+                .startsWith("stowage: specify the request with --position, or with --em and --space-version");
         assertThat(Cli.run("explain", "--position", "1", "-d", directory.toString(), directory.toString())
                         .complaint(ExitCode.USAGE))
-                .startsWith("stowage: which directory? Name it once, as DIR or by --dir");
+                .startsWith("stowage: specify the data directory once, as DIR or with --dir");
 
         ScenarioJournal.write(directory, "");
 

@@ -62,7 +62,7 @@ class NodeWorkTest {
         holds(600, 1, 2, 5);
 
         assertThat(again.join().out())
-                .contains("its disk may be pulled now", "chunk 5 (n3:10205) joined later and works");
+                .contains("its disk may be pulled now", "chunk 5 (n3:10205) joined later and is running");
         assertThat(chunks("chunk")).containsExactlyInAnyOrder("1", "2", "4", "5");
     }
 
@@ -112,7 +112,7 @@ class NodeWorkTest {
 
         holds(600, 1, 2, 4);
 
-        assertThat(server.run("node", "replace", "n3", "--yes").text()).contains("stays: chunk 4");
+        assertThat(server.run("node", "replace", "n3", "--yes").text()).contains("are kept: chunk 4");
         assertThat(server.run("node", "replace", "n3", "--yes", "--force", "--no-wait")
                         .complaint(ExitCode.FAILED))
                 .contains("nothing to do", "stowage node replace n3 --up-to 4");
@@ -128,7 +128,7 @@ class NodeWorkTest {
                 .contains("is not empty yet");
         holds(600, 1, 2, 4);
 
-        assertThat(server.run(replace).out()).contains("stays: chunk 4");
+        assertThat(server.run(replace).out()).contains("are kept: chunk 4");
 
         assertThat(server.run(replace).complaint(ExitCode.FAILED)).contains("nothing to do");
         assertThat(chunks("adminState")).hasSize(3).containsOnly("IN_USE");
@@ -150,9 +150,9 @@ class NodeWorkTest {
         addChunk(4, 4, 1024);
 
         assertThat(server.run("node", "replace", "n4", "--up-to", "4", "--yes").out())
-                .contains("awaited at 10.0.0.4");
+                .contains("start the new one at 10.0.0.4");
 
-        assertThat(server.run("node", "remove", "n4", "--yes").text()).isEqualTo("node 4 is forgotten\n");
+        assertThat(server.run("node", "remove", "n4", "--yes").text()).isEqualTo("node 4 is removed\n");
     }
 
     @Test

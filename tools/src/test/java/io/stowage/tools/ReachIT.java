@@ -74,7 +74,7 @@ class ReachIT {
         final Cli.Result refused = Cli.run("serve", "--dir", home.toString());
 
         assertThat(refused.status()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("without secrets a member serves this machine only");
+        assertThat(refused.err()).contains("without secrets a member serves only this machine");
     }
 
     @Test

@@ -137,7 +137,7 @@ class ReadingCommandsTest {
         assertThat(server.run("status", "--cluster", other).complaint(ExitCode.FAILED))
                 .contains(
                         "refused the session: ",
-                        "this server is of cluster " + server.clusterId() + ", not of " + other
+                        "this server belongs to cluster " + server.clusterId() + ", not " + other
                                 + "; check the address and the configured cluster");
         assertThat(server.run("status", "--cluster", server.clusterId()).text()).contains(server.clusterId());
     }

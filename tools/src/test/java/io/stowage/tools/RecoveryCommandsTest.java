@@ -83,7 +83,7 @@ class RecoveryCommandsTest {
 
     @Test
     void shouldSayThatNobodyProbesYet() {
-        assertThat(server.run("chunk", "peers", "1").text()).startsWith("nobody to probe yet");
+        assertThat(server.run("chunk", "peers", "1").text()).startsWith("no peers to probe yet");
         assertThat(server.run("chunk", "peers", "77").err()).contains("no such chunk");
     }
 }

@@ -68,7 +68,7 @@ class RenumberedNodeTest {
                     .directory(data);
 
             assertThatThrownBy(() -> ChunkClient.connect(renumbered).close())
-                    .hasMessageContaining("takes chunk 1 at its new address for chunk 2");
+                    .hasMessageContaining("identifies chunk 1 at its new address as chunk 2");
             assertThat(disk("a").chunk()).isEqualTo(1);
         }
     }

@@ -95,7 +95,7 @@ class ServeTest {
                     .last()
                     .asString()
                     .startsWith("stowage: ")
-                    .endsWith("aeron has too little room for the media driver; make it larger (of a container:"
+                    .endsWith("aeron has too little free space for the media driver; enlarge it (in a container:"
                             + " --shm-size 2g), or choose another aeron directory");
         }
     }
@@ -158,8 +158,8 @@ class ServeTest {
 
         assertThat(Cli.run("serve", "--dir", scratch.toString(), "--port", "0", "-D", "server.cluster-id=" + other)
                         .complaint(ExitCode.FAILED))
-                .startsWith("stowage: the directory " + scratch + " is of cluster ")
-                .contains(", not of " + other);
+                .startsWith("stowage: the directory " + scratch + " belongs to cluster ")
+                .contains(", not " + other);
     }
 
     @Test

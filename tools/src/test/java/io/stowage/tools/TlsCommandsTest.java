@@ -138,10 +138,10 @@ class TlsCommandsTest {
     void shouldSayWhatIsWrong() throws IOException {
         assertThat(run("status", "--connect", door, "--tls-ca", other.ca().toString())
                         .complaint(ExitCode.FAILED))
-                .contains(door, "not of an authority that this client trusts", "--tls-ca");
+                .contains(door, "not signed by a CA that this client trusts", "--tls-ca");
         assertThat(run("status", "--tls", "--connect", "127.0.0.1:" + server.tlsPort())
                         .complaint(ExitCode.FAILED))
-                .contains("not made out to this name");
+                .contains("not match this host name");
         assertThat(run("status", "--tls", "--connect", door).complaint(ExitCode.FAILED))
                 .contains("the proof does not match the secret of OPERATOR");
         assertThat(run("status", "--connect", door, "--tls-ca", "missing.crt").complaint(ExitCode.FAILED))
@@ -173,7 +173,7 @@ class TlsCommandsTest {
         assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), folder.resolve("locked.key"))::read)
                 .hasMessageContaining("has a passphrase");
         assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), null)::read)
-                .hasMessageContaining("holds no private key");
+                .hasMessageContaining("contains no private key");
         assertThatThrownBy(new TlsFiles(folder.resolve("a.der"), null, null)::read)
                 .hasMessageContaining("a.der")
                 .hasMessageContaining("-inform DER");

@@ -88,8 +88,8 @@ class TransferLeaderTest {
         // then
         assertThat(refused.complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: member " + second
-                        + " remains the leader, CONFLICT: only 1 of the other members are heard of,"
-                        + " and electing another leader takes 2; start the others first");
+                        + " remains the leader, CONFLICT: only 1 of the other members are reachable, but electing another"
+                        + " leader takes 2; start the others first");
         assertThat(leader()).isEqualTo(second);
         assertThat(page(first, "/"))
                 .contains("seen by member " + first + ", which follows", "1 member of 3 not heard of", "No chunks yet");

@@ -79,7 +79,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
             throw new StowageException("nothing was sent: the server does not answer");
         }
         if (!isAnswered(send, deadlineNs)) {
-            throw new StowageException(noAnswer() + ", so the outcome is unknown; look at the state, then try again");
+            throw new StowageException(noAnswer() + ", so the outcome is unknown; check the state, then try again");
         }
         reader.wrap(reply, 0, replyLength);
         return reader;
@@ -140,7 +140,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
 
     private String noAnswer() {
         return leaderChanged
-                ? "another member of the cluster took the lead before an answer came"
+                ? "the cluster's leader changed before a reply arrived"
                 : "no answer came within " + timeoutNs / 1_000_000 + " ms or before the session ended";
     }
 

@@ -583,7 +583,7 @@ public sealed class BlockingQueries permits BlockingOperator {
             rows.addAll(read(page.rows(), reader));
             final int next = (int) page.next();
             if (next != 0 && Integer.compareUnsigned(next, after) <= 0) {
-                throw new StowageException("the server's listing does not advance behind " + after + "; upgrade it");
+                throw new StowageException("the server's listing does not advance past " + after + "; upgrade it");
             }
             after = next;
         } while (after != 0);

@@ -62,7 +62,7 @@ public record ChunkIdentity(UUID clusterId, int chunk, String ip, int port) {
                     Integer.parseInt(lines.getProperty("port", "")));
         } catch (final IllegalArgumentException malformed) {
             throw new IOException(
-                    file + " does not say which chunk this is (" + malformed.getMessage()
+                    file + " does not identify a chunk (" + malformed.getMessage()
                             + "); restore it, or remove it if the directory is empty",
                     malformed);
         }

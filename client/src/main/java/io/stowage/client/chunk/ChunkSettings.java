@@ -17,8 +17,8 @@ public record ChunkSettings(long keepAliveIntervalNs, long requestTimeoutNs, lon
     /** Checks the figures. */
     public ChunkSettings {
         if (keepAliveIntervalNs <= 0 || requestTimeoutNs <= 0 || retryDelayNs <= 0) {
-            throw new IllegalArgumentException("the times of a chunk must be positive, found " + keepAliveIntervalNs
-                    + ", " + requestTimeoutNs + " and " + retryDelayNs + " ns");
+            throw new IllegalArgumentException("a chunk's intervals and timeouts must be positive, found "
+                    + keepAliveIntervalNs + ", " + requestTimeoutNs + " and " + retryDelayNs + " ns");
         }
     }
 

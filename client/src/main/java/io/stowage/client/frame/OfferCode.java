@@ -59,15 +59,16 @@ public final class OfferCode {
         return switch ((int) code) {
             case (int) NOT_CONNECTED -> "not connected to a server; try again later";
             case (int) BACK_PRESSURED -> "the channel is full; try again after a poll";
-            case (int) ADMIN_ACTION -> "the channel turns over; try again";
-            case (int) CLOSED -> "the client is closed; make a new one";
-            case (int) MAX_POSITION_EXCEEDED -> "the channel is used up; the client reconnects, try again later";
-            case (int) NOT_READY -> "the client is still making itself known; try again after a poll";
-            case (int) TOO_MANY_IN_FLIGHT -> "too many requests wait for their replies; try again after a poll";
-            case (int) FRAME_TOO_LONG -> "the message is longer than the channel takes; ask for less at once";
-            case (int) STOPPED -> "the server refused this client for good; see the listener's onStopped";
+            case (int) ADMIN_ACTION -> "the channel is rotating its log buffer; try again";
+            case (int) CLOSED -> "the client is closed; create a new one";
+            case (int) MAX_POSITION_EXCEEDED ->
+                "the channel has reached its maximum position; the client reconnects, try again later";
+            case (int) NOT_READY -> "the client is still registering with the server; try again after a poll";
+            case (int) TOO_MANY_IN_FLIGHT -> "too many requests are awaiting replies; try again after a poll";
+            case (int) FRAME_TOO_LONG -> "the message exceeds the channel's maximum length; send a smaller request";
+            case (int) STOPPED -> "the server refused this client permanently; see the listener's onStopped";
             case (int) VERSION_ENDED -> "the space version is covered by a report; remove the segments instead";
-            case (int) EMPTY_REQUEST -> "the request asks for nothing; add an item";
+            case (int) EMPTY_REQUEST -> "the request is empty; add an item";
             case (int) TOO_MANY_ITEMS -> "the request has too many items; split it";
             default -> "unknown code " + code;
         };

@@ -22,7 +22,7 @@ public record Extent(long id, ExtentKind kind, long generation, List<Segment> se
         segments = List.copyOf(segments);
         if (segments.size() != kind.segments()) {
             throw new IllegalArgumentException(
-                    "extent " + id + " has " + segments.size() + " segments, and its kind " + kind.segments());
+                    "extent " + id + " has " + segments.size() + " segments, but its kind has " + kind.segments());
         }
     }
 

@@ -57,7 +57,7 @@ public final class ExtentKeeper implements AutoCloseable {
         try {
             while (!keeper.isReady()) {
                 if (keeper.clock.nanoTime() - startNs > context.session.connectTimeoutNs()) {
-                    throw new StowageException("the server took the session, and did not list its chunks in time");
+                    throw new StowageException("the server accepted the session but did not list its chunks in time");
                 }
                 context.session.idleStrategy().idle(keeper.poll());
             }
@@ -209,7 +209,7 @@ public final class ExtentKeeper implements AutoCloseable {
          */
         public Context compareIntervalNs(final long intervalNs) {
             if (intervalNs <= 0) {
-                throw new IllegalArgumentException("an interval is positive, found " + intervalNs + " ns");
+                throw new IllegalArgumentException("an interval must be positive, found " + intervalNs + " ns");
             }
             compareIntervalNs = intervalNs;
             return this;
@@ -223,7 +223,8 @@ public final class ExtentKeeper implements AutoCloseable {
          */
         public Context maxCopies(final int copies) {
             if (copies < 1) {
-                throw new IllegalArgumentException("at least 1 copy has to run at a time, found " + copies);
+                throw new IllegalArgumentException(
+                        "the number of concurrent copies must be at least 1, found " + copies);
             }
             maxCopies = copies;
             return this;

@@ -20,14 +20,14 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
      */
     public ExtentKind {
         if (spaceClass < 0 || spaceClass >= SpaceClass.COUNT) {
-            throw new IllegalArgumentException("no space class " + spaceClass + "; take one from SpaceClass.of");
+            throw new IllegalArgumentException("no space class " + spaceClass + "; get one from SpaceClass.of");
         }
         if (segmentBytes < 1) {
-            throw new IllegalArgumentException("a segment has at least one byte, found " + segmentBytes);
+            throw new IllegalArgumentException("a segment must have at least one byte, found " + segmentBytes);
         }
         if (dataShards < 0 || segments <= dataShards || segments >= Long.SIZE) {
             throw new IllegalArgumentException(
-                    "no extent has " + segments + " segments, " + dataShards + " of them data shards");
+                    "an extent cannot have " + segments + " segments with " + dataShards + " data shards");
         }
     }
 

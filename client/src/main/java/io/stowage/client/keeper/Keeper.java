@@ -251,7 +251,7 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
         final StowageException why = new StowageException(
-                "stopped for good: " + ResultText.of(result, reason, expected, found), result, reason);
+                "stopped permanently: " + ResultText.of(result, reason, expected, found), result, reason);
         allocations.stop(why);
         leftovers.isReported(false);
         calls.tell(why);

@@ -73,7 +73,7 @@ public final class ExtentLedger {
             final long rxBytes) {
         if (isStarted()) {
             throw new IllegalStateException(
-                    "the ledger has started; tell what the tables held before the first version");
+                    "the ledger has started; preload existing segments before the first version");
         }
         requireKey(chunk, spaceClass);
         base.change(SpaceRows.key(chunk, spaceClass), segments, bytes, rxSegments, rxBytes);
@@ -89,7 +89,7 @@ public final class ExtentLedger {
             throw new IllegalStateException("the ledger has started at version " + this.version());
         }
         if (version <= 0) {
-            throw new IllegalArgumentException("a space version is positive, found " + version);
+            throw new IllegalArgumentException("a space version must be positive, found " + version);
         }
         baseVersion = version;
         open(version);
@@ -130,7 +130,7 @@ public final class ExtentLedger {
     public void raise(final long version) {
         if (version <= version() || !isStarted()) {
             throw new IllegalArgumentException(
-                    "a space version only rises: current " + version() + ", found " + version);
+                    "a space version must increase: current " + version() + ", found " + version);
         }
         open(version);
     }
@@ -432,7 +432,7 @@ public final class ExtentLedger {
 
     static void requireCount(final long count) {
         if (count < 1) {
-            throw new IllegalArgumentException("nothing to remove: a count is positive, found " + count);
+            throw new IllegalArgumentException("nothing to remove: the count must be positive, found " + count);
         }
     }
 

@@ -407,7 +407,8 @@ public final class ExtentProtocol {
     public void endReposition(final long number, final boolean succeeded) {
         final RunningRepositions.Running ended = running.end(number);
         if (ended == null) {
-            throw new IllegalArgumentException("no reposition " + number + " runs; it ended, or was not preloaded");
+            throw new IllegalArgumentException(
+                    "no reposition " + number + " is running; it has ended, or was not preloaded");
         }
         deltas.endReposition(ended.version(), ended.chunk(), ended.spaceClass(), ended.segmentBytes(), succeeded);
     }
@@ -463,7 +464,7 @@ public final class ExtentProtocol {
      */
     public void reportSpread(final ExtentIndex extents, final IntPredicate isVerified) {
         if (spread.isStarted()) {
-            throw new IllegalStateException("spread is reported already; call reportSpread once");
+            throw new IllegalStateException("spread is already being reported; call reportSpread once");
         }
         final SpreadMonitor monitor = new SpreadMonitor(extents, isVerified, spread.listing());
         spread.start(
@@ -544,7 +545,8 @@ public final class ExtentProtocol {
     private static CommandKind requireQuota(final CommandKind kind) {
         if (kind != CommandKind.SINK && kind != CommandKind.ELEVATE) {
             throw new IllegalArgumentException(
-                    "a " + kind + " takes its slots with its space; ask by repositions(), not for a slot alone");
+                    "a " + kind
+                            + " reserves its slots together with its space; use repositions() instead of requesting a slot alone");
         }
         return kind;
     }

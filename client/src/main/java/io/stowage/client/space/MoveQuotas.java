@@ -26,7 +26,7 @@ final class MoveQuotas {
 
     void pickBy(final MovePicker newPicker) {
         if (picker != null) {
-            throw new IllegalStateException("moves are picked already; call balance once");
+            throw new IllegalStateException("balance is already enabled; call balance once");
         }
         picker = newPicker;
         takesMoves = true;

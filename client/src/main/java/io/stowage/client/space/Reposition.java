@@ -129,7 +129,8 @@ public final class Reposition {
      */
     public Reposition forBalance() {
         if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
-            throw new IllegalStateException("only a Reposition.move is for balance, and before it is added to a queue");
+            throw new IllegalStateException(
+                    "only a Reposition.move can be marked for balance, and only before it is queued");
         }
         isForBalance = true;
         return this;
@@ -149,7 +150,8 @@ public final class Reposition {
      */
     public Reposition forSpread() {
         if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
-            throw new IllegalStateException("only a Reposition.move is for spread, and before it is added to a queue");
+            throw new IllegalStateException(
+                    "only a Reposition.move can be marked for spread, and only before it is queued");
         }
         isForSpread = true;
         return this;

@@ -117,7 +117,8 @@ public final class RepositionQueue {
      */
     public void maxRunning(final int segments) {
         if (segments < 1) {
-            throw new IllegalArgumentException("at least 1 segment has to run at a time, found " + segments);
+            throw new IllegalArgumentException(
+                    "the number of concurrent repositions must be at least 1, found " + segments);
         }
         maxRunning = segments;
     }

@@ -118,7 +118,7 @@ class BlockingOperatorTest {
             assertThatThrownBy(operator::status)
                     .isInstanceOf(StowageException.class)
                     .hasMessage(
-                            "NOT_AUTHORISED: this version does not offer the command yet; see the list of known limits");
+                            "NOT_AUTHORISED: this version does not support the command yet; see the list of known limits");
         }
     }
 
@@ -156,8 +156,9 @@ class BlockingOperatorTest {
             silent = true;
             assertThatThrownBy(() -> operator.command(() -> operator.client().removeChunk(7)))
                     .isInstanceOf(StowageException.class)
-                    .hasMessage("no answer came within 1000 ms or before the session ended, so the outcome is unknown; "
-                            + "look at the state, then try again");
+                    .hasMessage(
+                            "no answer came within 1000 ms or before the session ended, so the outcome is unknown; check"
+                                    + " the state, then try again");
         }
     }
 

@@ -38,6 +38,6 @@ class ChunkIdentityTest {
 
         assertThatThrownBy(() -> ChunkIdentity.read(directory))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not say which chunk this is");
+                .hasMessageContaining("does not identify a chunk ");
     }
 }

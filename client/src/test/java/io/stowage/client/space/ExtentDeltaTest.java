@@ -328,7 +328,7 @@ class ExtentDeltaTest {
         assertThatThrownBy(() -> em.protocol.removeSegments(0, 4, THICK, 1, MIB / 2))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> em.protocol.removeSegments(0, 4, THICK, 0, MIB))
-                .hasMessage("nothing to remove: a count is positive, found 0");
+                .hasMessage("nothing to remove: the count must be positive, found 0");
         assertThatThrownBy(() -> em.protocol.removeSegments(version + 1, 4, THICK, 1, MIB))
                 .isInstanceOf(IllegalStateException.class);
         em.protocol.poll(em.nowNs);

@@ -154,7 +154,7 @@ class ExtentLedgerTest {
     @Test
     void shouldRefuseToLowerTheVersionOrToNameNoChunk() {
         ledger.start(5);
-        assertThatThrownBy(() -> ledger.raise(5)).hasMessage("a space version only rises: current 5, found 5");
+        assertThatThrownBy(() -> ledger.raise(5)).hasMessage("a space version must increase: current 5, found 5");
         assertThatThrownBy(() -> ledger.add(5, 0, THICK, 1, MIB))
                 .hasMessage("no such row: chunk 0, class 0; chunk ids are positive and classes are 0 to 7");
         assertThatThrownBy(() -> ledger.preload(1, THICK, 1, MIB, 0, 0)).isInstanceOf(IllegalStateException.class);

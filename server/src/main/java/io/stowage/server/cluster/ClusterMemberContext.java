@@ -198,7 +198,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         concludeHost();
         require(
                 clusterId != null && !clusterId.equals(new UUID(0, 0)),
-                "clusterId is not set: give all members the same UUID, which 'stowage init' makes");
+                "clusterId is not set: give all members the same UUID, which 'stowage init' generates");
         require(members != null, "members are not set: name all of them like 0=host0:5710,1=host1:5710,2=host2:5710");
         members().member(memberId);
         elections.conclude();
@@ -208,7 +208,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
                 "a batch of the journal and an eighth of the log's termLength");
         require(
                 !sessions().secrets().isEmpty() || members().areLoopback(),
-                "without secrets a member serves this machine only, but the members are " + members()
+                "without secrets a member serves only this machine, but the members are " + members()
                         + ": give all of them the secrets that 'stowage init --members' writes");
         rulesHash = hash("limits=" + limits() + " maxCommandBytes=" + maxCommandBytes() + " operatorMayActForOthers="
                 + sessions().operatorMayActForOthers() + " hashIntervalBytes=" + hashIntervalBytes() + " members="

@@ -52,12 +52,11 @@ public final class ElectionContext {
         HostContext.require(
                 heartbeatIntervalNs() > 0 && electionTimeoutNs() > heartbeatIntervalNs(),
                 "the election timeout (" + millis(electionTimeoutNs())
-                        + ", cluster.election-timeout) must be longer than the heartbeat"
-                        + " interval (" + millis(heartbeatIntervalNs())
-                        + ", cluster.heartbeat-interval), which must be more than nothing");
+                        + ", cluster.election-timeout) must be longer than the heartbeat interval ("
+                        + millis(heartbeatIntervalNs()) + ", cluster.heartbeat-interval), which must be positive");
         HostContext.require(
                 candidateTimeoutNs() > 0,
-                "the candidate timeout must be more than nothing, not " + millis(candidateTimeoutNs()));
+                "the candidate timeout must be positive, not " + millis(candidateTimeoutNs()));
         HostContext.require(
                 startupCanvassTimeoutNs() >= 2 * electionTimeoutNs(),
                 "the time that a starting member waits for all others (" + millis(startupCanvassTimeoutNs())

@@ -112,7 +112,7 @@ public final class HostConfig {
     /** A setting may be changed before the launch only. */
     public void requireNotConcluded() {
         if (isConcluded) {
-            throw new IllegalStateException("the context was concluded already: use one for each launch");
+            throw new IllegalStateException("the context was already used: create one for each launch");
         }
     }
 

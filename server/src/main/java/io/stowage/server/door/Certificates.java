@@ -126,9 +126,9 @@ final class Certificates implements AutoCloseable {
     private void readAgain() {
         try {
             context = read();
-            LOGGER.info("the files of TLS have changed, and count from now on: the certificate ends at {}", expiry);
+            LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
         } catch (final StowageException unusable) {
-            LOGGER.warn("{}; the certificates of before stay in force", unusable.getMessage());
+            LOGGER.warn("{}; the previous certificates remain in use", unusable.getMessage());
         }
     }
 

@@ -82,7 +82,8 @@ final class ChunkRows implements MessageHandler {
                     new Refusal(
                             ResultCode.BUSY,
                             Reason.TOO_MANY_SESSIONS,
-                            "the server has its limit of " + maxSessions + " chunks over TLS; raise limits.chunks"));
+                            "the server has reached its limit of " + maxSessions
+                                    + " chunks over TLS; raise limits.chunks"));
             return;
         }
         row.id = host.newSessionId();

@@ -138,7 +138,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
                 ResultCode.MALFORMED,
                 Reason.LIMIT_REACHED,
                 "a message of " + framing.messageLength() + " bytes is too long: a frame may have " + limit
-                        + (isProved ? "; ask for less at once" : " before a session is open"));
+                        + (isProved ? "; send a smaller request" : " before a session is open"));
     }
 
     private void dropInput() {

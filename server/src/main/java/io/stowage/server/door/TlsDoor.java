@@ -144,19 +144,21 @@ public final class TlsDoor implements AutoCloseable {
         if (!bound.isSuccess()) {
             throw new ServerException(
                     "cannot listen for TLS on TCP " + address.getHostString() + ':' + address.getPort() + " ("
-                            + bound.cause().getMessage() + "); free the port, or name another in tls.endpoint",
+                            + bound.cause().getMessage() + "); free the port, or set another in tls.endpoint",
                     bound.cause());
         }
         listener = bound.channel();
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
         host.port(port);
-        LOGGER.info("serving TLS on {}:{}; the certificate ends at {}", address.getHostString(), port, expiry());
+        LOGGER.info("serving TLS on {}:{}; the certificate expires at {}", address.getHostString(), port, expiry());
     }
 
     private void accept(final Channel channel) {
         final Caller caller = channel.remoteAddress() == null ? null : connections.enter(channel, System.nanoTime());
         if (caller == null) {
-            refuse(channel, "no place: tls.max-connections are open, or too many have proved nothing yet");
+            refuse(
+                    channel,
+                    "connection limit reached: tls.max-connections are open, or too many are not yet authenticated");
             return;
         }
         final HalfClose halfClose = new HalfClose(channel, sums);
@@ -277,7 +279,7 @@ public final class TlsDoor implements AutoCloseable {
         if (refusedCount() > loggedCount && nowNs - nextLogNs >= 0) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
             LOGGER.warn(
-                    "connections refused before TLS was agreed: {}; the last from {}",
+                    "connections refused before the TLS handshake completed: {}; the last from {}",
                     refusedCount() - loggedCount,
                     lastRefusal);
             loggedCount = refusedCount();

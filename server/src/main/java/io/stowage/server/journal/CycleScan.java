@@ -99,7 +99,7 @@ record CycleScan(
             case DAMAGED -> cursor.reason();
             case INCOMPLETE -> "a batch was begun and not finished";
             case END, SEALED -> "bytes that belong to no batch";
-            case VALID -> throw new IllegalStateException("the walk ends where no valid batch stands");
+            case VALID -> throw new IllegalStateException("the scan ends at an invalid batch");
         };
     }
 }

@@ -393,8 +393,7 @@ final class CycleWriter implements AutoCloseable {
                 canAllocate = BlockAllocation.free(file, unusedFrom, reservedEnd - unusedFrom);
             } catch (final IOException ex) {
                 errorHandler.onError(new JournalException(
-                        "blocks that " + file + " does not need cannot be given back (" + ex + "); they stay allotted",
-                        ex));
+                        "unused blocks of " + file + " cannot be released (" + ex + "); they stay allocated", ex));
             }
         }
     }

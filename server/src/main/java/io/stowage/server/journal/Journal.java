@@ -237,14 +237,14 @@ public final class Journal implements AutoCloseable {
          */
         public Context conclude() {
             if (concluded) {
-                throw new IllegalStateException("the context was concluded already: use one for each journal");
+                throw new IllegalStateException("the context was already used: create one for each journal");
             }
             concluded = true;
             final long cycleBytes = cycleBytes();
             final long blockBytes = blockBytes();
             final int maxBatchBytes = maxBatchBytes();
             final long reserveBytes = reserveBytes();
-            check(directory != null, "directory is not set: say where the journal shall lie");
+            check(directory != null, "directory is not set: specify the journal directory");
             check(cycleBytes > 0, "cycleBytes must be positive: " + cycleBytes);
             check(
                     firstPosition >= 0 && BitUtil.isAligned(firstPosition, Long.BYTES),
@@ -274,7 +274,7 @@ public final class Journal implements AutoCloseable {
 
         /** Directory of the server. */
         public Path directory() {
-            return Objects.requireNonNull(directory, "directory is not set: say where the journal shall lie");
+            return Objects.requireNonNull(directory, "directory is not set: specify the journal directory");
         }
 
         /**

@@ -241,7 +241,7 @@ public final class JournalAppender implements AutoCloseable {
     /** What was written could not be forced by somebody else: nothing more is written, and nothing forced. */
     void giveUp() {
         if (failure == null) {
-            fail(new IOException("it could not be forced to the disk"));
+            fail(new IOException("it could not be synced to disk"));
         }
     }
 
@@ -271,8 +271,8 @@ public final class JournalAppender implements AutoCloseable {
             isReserveShort = isReserveUsedUp();
             if (!isReserveFailing && !(ex instanceof BlockAllocation.NoBlocksException)) {
                 errorHandler.onError(new JournalException(
-                        "no blocks can be allotted ahead for " + writer.path() + " (" + ex
-                                + "); check quota and file system: commands are refused until they can",
+                        "cannot preallocate blocks for " + writer.path() + " (" + ex
+                                + "); check quota and file system: commands are refused until preallocation succeeds",
                         ex));
             }
             isReserveFailing = true;

@@ -36,13 +36,13 @@ public final class JournalDurability {
             cycleForce.directory(directory);
         } catch (final NoSuchFileException ex) {
             throw new JournalException(
-                    "files of the journal in " + directory + " were removed while it was forced to the disk (" + ex
+                    "journal files in " + directory + " were removed while the journal was being synced to disk (" + ex
                             + "); try again",
                     ex);
         } catch (final IOException ex) {
             throw new JournalFailedException(
-                    "the journal in " + directory + " cannot be forced to the disk (" + ex
-                            + "): what was acknowledged since the last snapshot may be lost; check the disk, then restart",
+                    "the journal in " + directory + " cannot be synced to disk (" + ex
+                            + "): commands acknowledged since the last snapshot may be lost; check the disk, then restart",
                     ex);
         }
     }

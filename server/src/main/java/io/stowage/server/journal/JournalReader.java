@@ -132,7 +132,7 @@ public final class JournalReader implements AutoCloseable {
                 }
                 if (i > first && scan.startPosition() != end) {
                     throw new JournalDamagedException(
-                            end, scan.file().path(), "the cycle goes on at position " + scan.startPosition());
+                            end, scan.file().path(), "the cycle continues at position " + scan.startPosition());
                 }
                 end = scan.endPosition();
             }
@@ -168,8 +168,8 @@ public final class JournalReader implements AutoCloseable {
         if (cursor().look(true) == ExcerptState.VALID) {
             throw new JournalException("position " + fromPosition + " is no longer in the journal of " + directory
                     + ", which begins at " + cursor().startPosition()
-                    + ": a state can be had from the oldest good snapshot behind that on ('stowage journal stat' lists them); restore"
-                    + " older files from a backup, or a snapshot that was left out");
+                    + ": states are available from the oldest valid snapshot after that ('stowage journal stat'"
+                    + " lists them); restore older files or a skipped snapshot from a backup");
         }
         isStarted = true;
         return true;

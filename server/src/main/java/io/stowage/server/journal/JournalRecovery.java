@@ -112,7 +112,7 @@ final class JournalRecovery {
                         CycleScan.endPosition(before),
                         before.path(),
                         "the file of cycle " + (before.cycle() + 1)
-                                + ", which should follow, is missing or there twice");
+                                + ", which should follow, is missing or duplicated");
             }
         }
     }
@@ -128,7 +128,7 @@ final class JournalRecovery {
         final long endBefore = CycleScan.endPosition(before);
         if (endBefore != scan.startPosition()) {
             throw new JournalDamagedException(
-                    endBefore, before.path(), "the next cycle goes on at position " + scan.startPosition());
+                    endBefore, before.path(), "the next cycle continues at position " + scan.startPosition());
         }
     }
 

@@ -97,8 +97,8 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
         final int level = bytes.getInt(LEVEL_OFFSET);
         if (level > RulesLevel.NEWEST) {
             final int release = bytes.capacity() < LENGTH ? 0 : bytes.getInt(RELEASE_OFFSET);
-            throw new JournalException("the log in " + path.getParent() + " is decided by level " + level
-                    + " of the rules, and this program knows levels up to " + RulesLevel.NEWEST + "; start "
+            throw new JournalException("the log in " + path.getParent() + " uses feature level " + level
+                    + ", but this program supports levels up to " + RulesLevel.NEWEST + "; start "
                     + (release == 0 ? "a newer version" : "Stowage " + RulesLevel.releaseText(release) + " or newer")
                     + ", or choose another --dir");
         }

@@ -97,8 +97,7 @@ final class PageToucher implements AutoCloseable {
                 if (++refusals == REFUSALS) {
                     isRefused = true;
                     LOGGER.info(
-                            "the journal's pages are not brought into memory ahead of the writer: {}",
-                            refused.reason());
+                            "the journal's pages are not being prefaulted ahead of the writer: {}", refused.reason());
                 }
                 return;
             }

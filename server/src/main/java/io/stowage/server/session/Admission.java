@@ -44,9 +44,9 @@ public final class Admission {
     private static final Refusal NOT_LEADING = new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "");
     private static final Refusal NO_CHUNK = new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "");
     private static final Refusal NO_MEMBER =
-            new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "members do not speak over TLS");
-    private static final Refusal NO_ROLE =
-            new Refusal(ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use one of the schema");
+            new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "members cannot connect over TLS");
+    private static final Refusal NO_ROLE = new Refusal(
+            ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use a role that the schema defines");
     private static final Refusal CREDENTIALS_NEEDED = new Refusal(
             ResultCode.NOT_AUTHORISED,
             Reason.CREDENTIALS_NEEDED,
@@ -160,7 +160,7 @@ public final class Admission {
         }
         return openCount < maxSessions
                 ? null
-                : tooMany(maxSessions + " chunks that speak in datagrams; raise limits.chunks");
+                : tooMany(maxSessions + " chunks that use datagrams; raise limits.chunks");
     }
 
     /**
@@ -201,7 +201,7 @@ public final class Admission {
         return new Refusal(
                 ResultCode.MALFORMED,
                 Reason.PROTOCOL_VERSION,
-                "the server speaks protocol " + versionText(Protocol.VERSION) + ", the client "
+                "the server uses protocol " + versionText(Protocol.VERSION) + ", the client "
                         + versionText(claim.protocolVersion()) + "; use a client of the same major version");
     }
 
@@ -213,7 +213,7 @@ public final class Admission {
         return new Refusal(
                 ResultCode.WRONG_CLUSTER,
                 Reason.NONE,
-                "this server is of cluster " + clusterId + ", not of " + named
+                "this server belongs to cluster " + clusterId + ", not " + named
                         + "; check the address and the configured cluster");
     }
 
@@ -223,7 +223,7 @@ public final class Admission {
         }
         if (claim.role() == Role.EXTENT_MANAGER && claim.sender() == 0) {
             return new Refusal(
-                    ResultCode.MALFORMED, Reason.BAD_VALUE, "an extent manager connects with its id, which is not 0");
+                    ResultCode.MALFORMED, Reason.BAD_VALUE, "an extent manager must connect with a non-zero id");
         }
         return null;
     }
@@ -262,7 +262,7 @@ public final class Admission {
     }
 
     private static Refusal tooMany(final String limit) {
-        return new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "the server has its limit of " + limit);
+        return new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "the server has reached its limit of " + limit);
     }
 
     private static String versionText(final int version) {

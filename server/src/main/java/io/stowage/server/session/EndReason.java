@@ -15,13 +15,13 @@ public enum EndReason {
     CLOSED_BY_CLIENT(ResultCode.OK, Reason.NONE, "closed as asked"),
 
     /** The client sent a new connect request on the same image. */
-    SUPERSEDED(ResultCode.CONFLICT, Reason.NONE, "a new connect request took its place"),
+    SUPERSEDED(ResultCode.CONFLICT, Reason.NONE, "a new connect request replaced it"),
 
     /** No frame arrived for the session timeout. */
     TIMED_OUT(
             ResultCode.CONFLICT,
             Reason.NONE,
-            "nothing was heard for the session timeout; connect again, and send SessionKeepAlive when idle"),
+            "the session timed out; connect again, and send SessionKeepAlive when idle"),
 
     /** The client's publication is gone. */
     IMAGE_LOST(ResultCode.CONFLICT, Reason.NONE, "the client's publication is gone"),
@@ -30,7 +30,7 @@ public enum EndReason {
     RESPONSE_LOST(ResultCode.CONFLICT, Reason.NONE, "the response channel is gone"),
 
     /** The client took its replies too slowly. */
-    TOO_SLOW(ResultCode.BUSY, Reason.LIMIT_REACHED, "replies were not taken fast enough; poll more often"),
+    TOO_SLOW(ResultCode.BUSY, Reason.LIMIT_REACHED, "replies were not consumed fast enough; poll more often"),
 
     /** The server stops. */
     SERVER_CLOSED(ResultCode.BUSY, Reason.NONE, "the server is stopping; connect again later");

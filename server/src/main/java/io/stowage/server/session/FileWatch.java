@@ -74,7 +74,7 @@ public final class FileWatch implements AutoCloseable {
     }
 
     private void onError(final Throwable error) {
-        LOGGER.error("{} cannot be read again; what was read before stays in force", files, error);
+        LOGGER.error("{} cannot be reloaded; its previous contents remain in use", files, error);
     }
 
     /** Ends the watch, and waits for its thread. */

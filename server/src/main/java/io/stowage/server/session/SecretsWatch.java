@@ -31,9 +31,9 @@ public final class SecretsWatch {
         try {
             final Secrets secrets = SecretsFile.read(file);
             taker.accept(secrets);
-            LOGGER.info("the secrets in {} have changed, and count from now on: {}", file, secrets);
+            LOGGER.info("the secrets in {} have changed and were reloaded: {}", file, secrets);
         } catch (final ServerException e) {
-            LOGGER.warn("{}; the secrets of before stay in force", e.getMessage());
+            LOGGER.warn("{}; the previous secrets remain in use", e.getMessage());
         }
     }
 }

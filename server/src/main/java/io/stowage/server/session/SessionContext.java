@@ -134,7 +134,7 @@ public final class SessionContext {
      */
     public void renewSecrets(final Secrets value) {
         if (value.isEmpty()) {
-            throw new ServerException("a server that asks for secrets does so until it stops");
+            throw new ServerException("authentication cannot be turned off while the server is running");
         }
         secrets = value;
     }

@@ -100,7 +100,7 @@ public final class SnapshotIntake implements AutoCloseable {
             drain();
             channel.force(true);
             if (length == 0 || length > Integer.MAX_VALUE) {
-                throw new SnapshotException("a snapshot of " + length + " bytes has arrived, which cannot be one");
+                throw new SnapshotException("the received snapshot has an impossible size of " + length + " bytes");
             }
             final MappedByteBuffer mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
             try {
@@ -112,12 +112,12 @@ public final class SnapshotIntake implements AutoCloseable {
                 BufferUtil.free(mapped);
             }
         } catch (final IOException | IllegalArgumentException e) {
-            throw new SnapshotException("the snapshot that has arrived cannot be loaded: " + e.getMessage(), e);
+            throw new SnapshotException("the received snapshot cannot be loaded: " + e.getMessage(), e);
         }
         if (engine.position() != position || hash != stateHash) {
-            throw new SnapshotException("the snapshot that has arrived holds the state at position " + engine.position()
+            throw new SnapshotException("the received snapshot holds the state at position " + engine.position()
                     + " with hash " + Long.toHexString(hash) + ", but should be at " + position + " with "
-                    + Long.toHexString(stateHash) + "; take it from another member");
+                    + Long.toHexString(stateHash) + "; fetch it from another member");
         }
     }
 
@@ -159,6 +159,6 @@ public final class SnapshotIntake implements AutoCloseable {
 
     private static SnapshotException failed(final Path file, final IOException e) {
         return new SnapshotException(
-                "the snapshot " + file + " cannot be written (" + e + "); give the directory space and permissions", e);
+                "the snapshot " + file + " cannot be written (" + e + "); check free space and permissions", e);
     }
 }

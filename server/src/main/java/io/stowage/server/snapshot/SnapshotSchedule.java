@@ -94,7 +94,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private void onError(final Throwable error) {
         if (error instanceof final JournalFailedException failed) {
             task.end();
-            LOGGER.error("no snapshots are made any more: {}", failed.getMessage());
+            LOGGER.error("snapshots have stopped: {}", failed.getMessage());
             journalFailed.accept(failed);
         } else {
             errors.onError(error);
@@ -113,21 +113,21 @@ public final class SnapshotSchedule implements AutoCloseable {
                     made.replayed(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
         } catch (final ClosingException stopped) {
-            LOGGER.debug("the snapshot at hand is given up: the server stops");
+            LOGGER.debug("abandoning the snapshot in progress: the server is stopping");
             return;
         } catch (final JournalFailedException e) {
             throw e;
         } catch (final RuntimeException | Error e) {
             // A second engine may not find the memory, a mapped file may not find its page: the server goes on without
             // a snapshot.
-            LOGGER.error("no snapshot was made: {}; it is tried again later", String.valueOf(e));
+            LOGGER.error("no snapshot was made: {}; retrying later", String.valueOf(e));
             errors.onError(e);
             return;
         }
         try {
             letGo();
         } catch (final RuntimeException | Error e) {
-            LOGGER.error("old snapshots and journal files stay: {}; it is tried again later", String.valueOf(e));
+            LOGGER.error("old snapshots and journal files were not removed: {}; retrying later", String.valueOf(e));
             errors.onError(e);
         }
     }

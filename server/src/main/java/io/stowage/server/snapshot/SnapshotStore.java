@@ -126,7 +126,7 @@ public final class SnapshotStore {
             }
         } catch (final IOException e) {
             throw new SnapshotException(
-                    directory + " cannot be written (" + e + "); check its permissions, and that the disk has room", e);
+                    directory + " cannot be written (" + e + "); check permissions and free space", e);
         }
     }
 
@@ -195,7 +195,7 @@ public final class SnapshotStore {
                 }
                 // A server may have let go of it since it was listed; that is no damage.
                 if (fault != null && Files.exists(file.path())) {
-                    warnings.add(file.path() + " is left out: " + fault);
+                    warnings.add(file.path() + " is skipped: " + fault);
                 }
             }
         }
@@ -209,9 +209,9 @@ public final class SnapshotStore {
         final long since = limitsSince();
         if (position < since && mostPosition >= since && mostTimestampMs == Long.MAX_VALUE) {
             throw new SnapshotException("the limits were changed at position " + since
-                    + ", and no snapshot behind that can be loaded; the log before would give another state by the new ones: restore a"
-                    + " snapshot from a backup (" + (warnings.isEmpty() ? "none is there" : String.join("; ", warnings))
-                    + ")");
+                    + ", and no later snapshot can be loaded; replaying the earlier log with the new limits would"
+                    + " give a different state: restore a snapshot from a backup ("
+                    + (warnings.isEmpty() ? "none is there" : String.join("; ", warnings)) + ")");
         }
     }
 
@@ -345,9 +345,7 @@ public final class SnapshotStore {
             return new SnapshotFile(target, engine.position(), SnapshotWriter.write(engine, target));
         } catch (final IOException e) {
             throw new SnapshotException(
-                    "the snapshot " + target + " cannot be written (" + e
-                            + "); give the directory space and permissions",
-                    e);
+                    "the snapshot " + target + " cannot be written (" + e + "); check free space and permissions", e);
         }
     }
 

@@ -501,9 +501,9 @@ class ClusterMemberTest {
 
             assertThatThrownBy(() -> ClusterMember.launch(cluster.context(0).clusterId(other)))
                     .isInstanceOf(ServerException.class)
-                    .hasMessage("the directory " + cluster.directoryOf(0) + " is of cluster " + TestCluster.CLUSTER
-                            + ", not of " + other
-                            + "; choose the directory of that cluster, or correct the configured cluster");
+                    .hasMessage("the directory " + cluster.directoryOf(0) + " belongs to cluster " + TestCluster.CLUSTER
+                            + ", not " + other
+                            + "; choose that cluster's directory, or correct the configured cluster");
         }
     }
 

@@ -64,7 +64,7 @@ class DivergedMemberTest {
                 assertThat(diverged.failure())
                         .isInstanceOf(ServerException.class)
                         .hasMessageContainingAll(
-                                "the state of this member is not that of the majority at position ",
+                                "the state of this member differs from the majority's at position ",
                                 "stowage cluster replace-member");
                 registerNodes(client);
             }
@@ -80,8 +80,8 @@ class DivergedMemberTest {
             assertThatThrownBy(() -> cluster.start(DIVERGED))
                     .isInstanceOf(ServerException.class)
                     .hasMessageContainingAll(
-                            "this member stopped because its state is not to be trusted: the state of this member is not"
-                                    + " that of the majority",
+                            "this member stopped because its state cannot be trusted: the state of this member differs"
+                                    + " from the majority",
                             "stowage cluster replace-member");
         }
     }
@@ -115,7 +115,7 @@ class DivergedMemberTest {
             // then
             assertThat(diverged.failure())
                     .isInstanceOf(ServerException.class)
-                    .hasMessageContaining("the state of this member is not that of the majority at position ");
+                    .hasMessageContaining("the state of this member differs from the majority's at position ");
         }
     }
 
@@ -132,7 +132,7 @@ class DivergedMemberTest {
                 client.awaitUntil(() -> !odd.isRunning(), "the member goes on with other limits");
                 assertThat(odd.failure())
                         .isInstanceOf(ServerException.class)
-                        .hasMessageContaining("are not those of the majority");
+                        .hasMessageContaining("differ from the majority");
                 registerNodes(client);
             }
             assertThat(cluster.member(0).isRunning()).isTrue();

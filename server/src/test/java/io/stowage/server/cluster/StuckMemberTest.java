@@ -48,7 +48,7 @@ class StuckMemberTest {
             final ClusterMember back = cluster.start(away, impatient);
 
             // then
-            cluster.await(() -> trap.lines.stream().anyMatch(line -> line.endsWith("joins again")), "it stands silent");
+            cluster.await(() -> trap.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "it stands silent");
             final long position = leader.position();
             cluster.await(
                     () -> back.position() > position && !MembersQuery.isInElection(back.aeronDirectoryName()),

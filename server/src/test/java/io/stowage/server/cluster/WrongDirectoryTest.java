@@ -25,7 +25,7 @@ class WrongDirectoryTest {
 
             assertThatThrownBy(() -> cluster.start(0))
                     .isInstanceOf(ServerException.class)
-                    .hasMessageContaining("holds the state of a server that stood alone")
+                    .hasMessageContaining("holds the state of a standalone server")
                     .hasMessageContaining("stowage cluster adopt");
             // Nothing was changed: the server goes on.
             StandaloneServer.launch(server(cluster)).close();
@@ -40,7 +40,7 @@ class WrongDirectoryTest {
 
             assertThatThrownBy(() -> StandaloneServer.launch(server(cluster)))
                     .isInstanceOf(ServerException.class)
-                    .hasMessageContaining("is that of a member of a cluster")
+                    .hasMessageContaining("belongs to a cluster member")
                     .hasMessageContaining("stowage cluster adopt");
             cluster.start(0);
             cluster.awaitLeader();

@@ -114,7 +114,7 @@ class LateAnswersTest {
         run(4_900);
         assertThat(errors).isEmpty();
         run(200);
-        assertThat(errors).containsExactly("session lost: the server does not answer any more; check that it runs");
+        assertThat(errors).containsExactly("session lost: the server has stopped responding; check that it is running");
         run(200);
         assertThat(acks).as("by the next leader").isEqualTo(3);
     }
@@ -131,13 +131,14 @@ class LateAnswersTest {
     @Test
     void shouldNameTheStepThatFailed() throws IOException {
         leader.loses = templateId -> templateId == SessionEventDecoder.TEMPLATE_ID;
-        assertThat(nextError()).contains("(AWAIT_SESSION_EVENT): the server sent its challenge, but no verdict");
+        assertThat(nextError())
+                .contains("(AWAIT_SESSION_EVENT): the server sent its challenge but no authentication result");
 
         leader.loses = templateId -> true;
-        assertThat(nextError()).contains("(AWAIT_CHALLENGE): a member answered, but none that leads");
+        assertThat(nextError()).contains("(AWAIT_CHALLENGE): a member answered, but no leader did");
 
         follower.loses = templateId -> true;
-        assertThat(nextError()).contains("(AWAIT_CHALLENGE): nobody answered the request");
+        assertThat(nextError()).contains("(AWAIT_CHALLENGE): no response to the request");
     }
 
     @Test
@@ -145,7 +146,7 @@ class LateAnswersTest {
         client.close();
         client = client(new SessionContext().clusterId(new UUID(3, 4)));
 
-        assertThat(nextError()).contains("this server is of cluster " + DoorFixture.CLUSTER);
+        assertThat(nextError()).contains("this server belongs to cluster " + DoorFixture.CLUSTER);
     }
 
     private void lose(final int lostTemplateId, final int count) {

@@ -100,7 +100,7 @@ class JournalOwnerTest {
                 .putInt(MarkFile.RELEASE_OFFSET, 1 << 16 | 4);
         Files.write(path, bytes);
         final String message =
-                "the log in " + directory + " is decided by level 9 of the rules, and this program knows levels up to "
+                "the log in " + directory + " uses feature level 9, but this program supports levels up to "
                         + RulesLevel.NEWEST + "; start Stowage 1.4 or newer, or choose another --dir";
 
         assertThatThrownBy(this::open).isInstanceOf(JournalException.class).hasMessage(message);

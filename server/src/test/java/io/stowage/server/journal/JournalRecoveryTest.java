@@ -258,7 +258,7 @@ class JournalRecoveryTest {
         assertThatThrownBy(() -> Journal.open(CrashImage.context(directory, SMALL_CYCLE)))
                 .isInstanceOf(JournalDamagedException.class)
                 .hasMessage("journal is damaged at position " + position + " in " + before
-                        + ": the file of cycle 1, which should follow, is missing or there twice; restore the directory"
+                        + ": the file of cycle 1, which should follow, is missing or duplicated; restore the directory"
                         + " from a snapshot, a replica or a backup");
         assertThat(JournalVerifier.verify(directory).ok()).isFalse();
     }

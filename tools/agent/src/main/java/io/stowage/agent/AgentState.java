@@ -74,7 +74,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
         } catch (final ConfigException | IOException malformed) {
             throw new ToolException(
                     file + " cannot be read (" + malformed.getMessage()
-                            + "); repair it, or remove it to register this node's chunks anew",
+                            + "); repair it, or remove it to register this node's chunks again",
                     malformed);
         }
     }
@@ -86,7 +86,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
             DurableFiles.replace(file, Json.line(this.asJson()) + '\n');
         } catch (final IOException e) {
             throw new ToolException(
-                    file + " cannot be written (" + e.getMessage() + "); make room and check permissions", e);
+                    file + " cannot be written (" + e.getMessage() + "); check free space and permissions", e);
         }
     }
 

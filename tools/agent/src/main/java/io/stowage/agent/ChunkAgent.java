@@ -215,8 +215,8 @@ public final class ChunkAgent implements AutoCloseable {
             case EMPTY -> trouble("its disk is gone: " + look.text());
             case MISSING ->
                 trouble("its disk is gone: " + look.text()
-                        + "; bring it back, or put an empty directory of a new disk there, which becomes a new chunk");
-            case UNKNOWN -> trouble("its disk does not answer: " + look.text());
+                        + "; bring it back, or mount an empty disk there to create a new chunk");
+            case UNKNOWN -> trouble("its disk is unresponsive: " + look.text());
         }
     }
 
@@ -360,8 +360,8 @@ public final class ChunkAgent implements AutoCloseable {
         } catch (final IOException unwritten) {
             markNs = System.nanoTime() + MARK_NS;
             LOGGER.warn(
-                    "chunk {} on port {}: {} takes no file that says whose disk it is, and another disk could be taken"
-                            + " for it ({}); make room and check permissions",
+                    "chunk {} on port {}: cannot write the identity file in {}, so another disk could be"
+                            + " mistaken for this one ({}); check free space and permissions",
                     chunk(),
                     site.port(),
                     site.directory(),
@@ -442,9 +442,9 @@ public final class ChunkAgent implements AutoCloseable {
                     return;
                 }
                 cause = site.directory() + " has data of cluster " + written.clusterId()
-                        + ", and this server is of another; connect to that one, or empty the directory";
+                        + ", but this server belongs to another; connect to that cluster, or empty the directory";
             }
-            trouble((mayPass ? "refused, " : "stopped for good, ") + result + ": " + cause
+            trouble((mayPass ? "refused, " : "stopped permanently, ") + result + ": " + cause
                     + (mayPass ? "; trying again" : ""));
         }
     }

@@ -123,7 +123,7 @@ final class ChunkDisks {
     private Look unmarked(final ChunkSite site) throws IOException {
         final Path directory = site.directory();
         if (!(probe.of(directory) instanceof Reading.Measured<FileSystemReport>(FileSystemReport report))) {
-            return new Look(Place.UNKNOWN, null, "the file system of " + directory + " does not answer");
+            return new Look(Place.UNKNOWN, null, "the file system of " + directory + " is unresponsive");
         }
         final Path mountPoint = report.mountPoint();
         if (site.chunk() == 0) {
@@ -142,7 +142,7 @@ final class ChunkDisks {
                 : new Look(
                         Place.MISSING,
                         null,
-                        directory + " has files, but none that says whose they are (" + ChunkIdentity.FILE + ')');
+                        directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
     }
 
     /** Whether there is nothing in a directory but what every disk has. */

@@ -122,7 +122,7 @@ final class DiskMeter {
         if (before == null && worst == null) {
             behind.forEach(each -> {
                 if (each.report() instanceof Reading.Unavailable<DiskHealthReport>(String reason)) {
-                    LOGGER.info("no SMART values of {}: {}", fileSystem.mountPoint(), reason);
+                    LOGGER.info("no SMART values for {}: {}", fileSystem.mountPoint(), reason);
                 }
             });
         }

@@ -121,7 +121,7 @@ public final class NodeAgent implements AutoCloseable {
                             : planner.named(named, state, plan.firstPort()));
             next.save(dataDirectory);
         } catch (final ToolException | IllegalArgumentException faulty) {
-            LOGGER.warn("not reloaded, and all goes on as before: {}", faulty.getMessage());
+            LOGGER.warn("reload failed, keeping the previous configuration: {}", faulty.getMessage());
             return;
         }
         final Set<Integer> answered = state.takenPorts();
@@ -150,7 +150,7 @@ public final class NodeAgent implements AutoCloseable {
         LOGGER.info(
                 "reloaded: {} chunks{}",
                 chunks.size(),
-                options.areDirectoriesTold() ? "; --chunk-dir counts, and not agent.chunk-directories" : "");
+                options.areDirectoriesTold() ? "; --chunk-dir overrides agent.chunk-directories" : "");
     }
 
     /** One chunk speaks for the network of the node: the first whose disk is there. */
@@ -197,7 +197,7 @@ public final class NodeAgent implements AutoCloseable {
         if (isAnyCutOff != isCutOff) {
             isCutOff = isAnyCutOff;
             if (isCutOff) {
-                LOGGER.warn("the connection to {} is lost; trying to reach it again", connection.serverName());
+                LOGGER.warn("the connection to {} is lost; reconnecting", connection.serverName());
             } else {
                 LOGGER.info("connected to {} again", connection.serverName());
             }

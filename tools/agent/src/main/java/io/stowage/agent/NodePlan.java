@@ -35,8 +35,8 @@ final class NodePlan {
         if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
             // It would be kept from now on.
             throw new ToolException(
-                    "this machine has no address yet under which others reach it; start the agent once its network"
-                            + " is up, or tell the address with --data-ip");
+                    "this machine has no externally reachable address yet; start the agent once its network is"
+                            + " up, or specify the address with --data-ip");
         }
         final SitePlanner planner = new SitePlanner(probe, dataDirectory);
         final AgentState known = new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts());
@@ -70,8 +70,8 @@ final class NodePlan {
         for (final ChunkSite site : sites) {
             if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {
                 throw new ToolException("this node is registered as " + formerIp + ", and " + site.directory()
-                        + " does not say yet which chunk it is; start the agent once with --data-ip " + formerIp
-                        + ", which the machine need not have any more, and then with the new address");
+                        + " has no chunk identity yet; start the agent once with --data-ip " + formerIp
+                        + " (the machine need not have that address any more), then with the new address");
             }
         }
     }

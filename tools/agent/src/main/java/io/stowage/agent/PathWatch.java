@@ -82,10 +82,10 @@ final class PathWatch implements AutoCloseable {
             }
             watch.close();
         } catch (final IOException e) {
-            LOGGER.warn("the network is not watched from {}: {}", dataIp, e.getMessage());
+            LOGGER.warn("network probing from {} is disabled: {}", dataIp, e.getMessage());
             return null;
         }
-        LOGGER.warn("the network is not watched: nobody could be answered at {}", dataIp);
+        LOGGER.warn("network probing is disabled: cannot answer probes at {}", dataIp);
         return null;
     }
 

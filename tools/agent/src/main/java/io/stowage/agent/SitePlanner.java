@@ -102,9 +102,8 @@ final class SitePlanner {
             if (identity != null) {
                 final Path other = places.put(identity.clusterId() + " " + identity.chunk(), path);
                 if (other != null) {
-                    throw new ToolException(
-                            other + " and " + path + " both say that they are chunk " + identity.chunk()
-                                    + ": one is a copy of the other; leave the copy out, or empty it to make a new chunk of it");
+                    throw new ToolException(other + " and " + path + " both identify as chunk " + identity.chunk()
+                            + ": one is a copy of the other; omit the copy, or empty it to create a new chunk");
                 }
                 identities.put(path, identity);
             }
@@ -162,7 +161,7 @@ final class SitePlanner {
                     .max(Comparator.comparingLong(candidate ->
                             candidate.availableBytes() / (counts.getOrDefault(candidate.identity(), 0) + 1)))
                     .orElseThrow(() -> new ToolException("no directory for chunks can be created in " + dataDirectory
-                            + " or on another disk; name some with --chunk-dir"));
+                            + " or on another disk; specify directories with --chunk-dir"));
             final int port = nextPort(taken, firstPort, offset);
             offset = port - firstPort + 1;
             final Path directory = best.folder().resolve("chunk-" + port);
@@ -203,8 +202,9 @@ final class SitePlanner {
         return switch (probe.await(dataDirectory)) {
             case Reading.Measured<FileSystemReport>(FileSystemReport own) -> own;
             case Reading.Unavailable<FileSystemReport>(String reason) ->
-                throw new ToolException("where new chunks go was not decided, for the file system of " + dataDirectory
-                        + " could not be read: " + reason + "; try again, or name directories with --chunk-dir");
+                throw new ToolException("cannot choose directories for new chunks, because the file system of "
+                        + dataDirectory + " could not be read: " + reason
+                        + "; try again, or specify directories with --chunk-dir");
         };
     }
 

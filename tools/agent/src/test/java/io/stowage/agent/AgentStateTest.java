@@ -53,7 +53,7 @@ class AgentStateTest {
         assertThatThrownBy(() -> AgentState.load(directory))
                 .isInstanceOf(ToolException.class)
                 .hasMessageStartingWith(directory.resolve("agent.json") + " cannot be read (")
-                .hasMessageEndingWith("); repair it, or remove it to register this node's chunks anew");
+                .hasMessageEndingWith("); repair it, or remove it to register this node's chunks again");
     }
 
     @Test

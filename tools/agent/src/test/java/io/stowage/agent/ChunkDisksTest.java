@@ -99,6 +99,6 @@ class ChunkDisksTest {
         final ChunkDisks.Look look = disks.look(site);
 
         assertThat(look.place()).isEqualTo(Place.UNKNOWN);
-        assertThat(look.text()).contains("does not say which chunk this is");
+        assertThat(look.text()).contains("does not identify a chunk ");
     }
 }

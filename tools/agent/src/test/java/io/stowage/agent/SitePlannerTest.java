@@ -63,8 +63,8 @@ class SitePlannerTest {
 
         assertThatThrownBy(() -> blind.extend(node(), 3, 10201))
                 .isInstanceOf(ToolException.class)
-                .hasMessageStartingWith(
-                        "where new chunks go was not decided, for the file system of " + gone + " could not be read: ");
+                .hasMessageStartingWith("cannot choose directories for new chunks, because the file system of " + gone
+                        + " could not be read: ");
         // What is there already needs no look.
         final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
         assertThat(blind.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
@@ -139,8 +139,8 @@ class SitePlannerTest {
         assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a"), directory.resolve("b")), node(), 10201))
                 .isInstanceOf(ToolException.class)
                 .hasMessage(directory.resolve("a") + " and " + directory.resolve("b")
-                        + " both say that they are chunk 1: one is a copy of the other; leave the copy out, or empty it to"
-                        + " make a new chunk of it");
+                        + " both identify as chunk 1: one is a copy of the other; omit the copy, or empty it to create"
+                        + " a new chunk");
     }
 
     @Test

@@ -233,7 +233,7 @@ public final class Alloc extends ClientCommand {
                                                 .collect(Collectors.joining(", ")))),
                         terminal().hasColour()));
         if (shown < extents.size()) {
-            terminal().line("... and " + Text.count(extents.size() - shown) + " more; --json names all");
+            terminal().line("... and " + Text.count(extents.size() - shown) + " more; --json lists all");
         }
         terminal()
                 .line(Text.count(extents.size()) + (extents.size() == 1 ? " extent of " : " extents of ")

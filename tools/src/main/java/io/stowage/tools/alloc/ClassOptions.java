@@ -106,8 +106,8 @@ public final class ClassOptions {
         if (!likelier.isEmpty()) {
             Invocation.of(spec)
                     .terminal()
-                    .error("warning: a segment has " + Text.bytes(bytes) + "; write '" + likelier
-                            + "' if that is meant");
+                    .error("warning: the segment size is " + Text.bytes(bytes) + "; write '" + likelier
+                            + "' if you meant that");
         }
     }
 
@@ -122,9 +122,8 @@ public final class ClassOptions {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         command.commandLine(),
-                        option + " is one of "
+                        option + " must be one of "
                                 + String.join(
-                                        ", ", allowed.stream().map(Enum::name).toList()) + ", not '" + text
-                                + "'"));
+                                        ", ", allowed.stream().map(Enum::name).toList()) + ", not '" + text + "'"));
     }
 }

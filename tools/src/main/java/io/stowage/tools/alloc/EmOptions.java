@@ -55,8 +55,8 @@ public final class EmOptions {
         return sender(
                 operator,
                 find(operator)
-                        .orElseThrow(() -> new ToolException(
-                                "no extent manager " + em + "; 'stowage em list' shows all, --em names another")));
+                        .orElseThrow(() -> new ToolException("no extent manager " + em
+                                + "; list them with 'stowage em list' and choose one with --em")));
     }
 
     private Sender sender(final BlockingOperator operator, final EmRow known) {

@@ -57,7 +57,7 @@ public final class Free extends ClientCommand {
     protected void check() {
         if (chunks.isEmpty() == (from == null)) {
             throw new ParameterException(
-                    spec().commandLine(), "name either the chunks with --chunks, or a file with --from");
+                    spec().commandLine(), "specify either the chunks with --chunks or a file with --from");
         }
         spaceClass.number();
     }
@@ -90,7 +90,7 @@ public final class Free extends ClientCommand {
                     + (given.segments() == 0
                             ? ""
                             : "; the first " + Text.count(given.segments()) + " of "
-                                    + Text.count(locations.chunks().size()) + " segments were given back before"));
+                                    + Text.count(locations.chunks().size()) + " segments were already released"));
         }
         show(operator, locations, given.position());
         return ExitCode.OK;
@@ -114,8 +114,8 @@ public final class Free extends ClientCommand {
         final long leftBytes = left.stream().mapToLong(ReservationRow::bytes).sum();
         terminal()
                 .line(Text.count(given.chunks().size()) + (given.chunks().size() == 1 ? " segment, " : " segments, ")
-                        + Text.bytes(freedBytes) + ", given back; " + Text.bytes(leftBytes)
-                        + " stay reserved for extent manager " + given.em());
+                        + Text.bytes(freedBytes) + ", released; " + Text.bytes(leftBytes)
+                        + " remain reserved for extent manager " + given.em());
     }
 
     private long segmentBytes(final BlockingOperator operator) {
@@ -125,7 +125,8 @@ public final class Free extends ClientCommand {
         return operator.config().stream()
                 .filter(row -> row.key() == ConfigKey.EXTENT_BYTES)
                 .findFirst()
-                .orElseThrow(() -> new ToolException("the server does not tell its extent size; name --segment-size"))
+                .orElseThrow(
+                        () -> new ToolException("the server does not report its extent size; specify --segment-size"))
                 .value();
     }
 }

@@ -81,7 +81,7 @@ record Locations(
             throw new ToolException("'" + name + "' cannot be read; check its name and permissions", missing);
         } catch (final JacksonException wrong) {
             throw new ToolException(
-                    (name.equals("-") ? "standard input" : name) + " is not what 'stowage alloc --json' prints: "
+                    (name.equals("-") ? "standard input" : name) + " is not the output of 'stowage alloc --json': "
                             + wrong.getOriginalMessage().lines().findFirst().orElse(""),
                     wrong);
         }

@@ -38,7 +38,7 @@ record MissingChunks(
             clauses.add("an extent needs " + Text.count(segments, nodesApart ? "node" : "chunk") + ' ' + withRoom);
             clauses.add(have());
             if (funnel.space() < funnel.tier()) {
-                clauses.add("without room: " + Text.count(funnel.tier() - funnel.space(), "chunk"));
+                clauses.add("out of space: " + Text.count(funnel.tier() - funnel.space(), "chunk"));
             }
         }
         final List<HeldBack> held = heldBack();
@@ -62,7 +62,7 @@ record MissingChunks(
             return "no chunk offers the tier " + tier + ": choose the other --tier";
         }
         if (reason == Reason.CHUNKS_FULL || (isUntold && funnel.space() < funnel.tier())) {
-            return "ask for less, give something back, or add chunks";
+            return "request less, release space, or add chunks";
         }
         return "add " + (nodesApart ? "nodes" : "chunks") + (hasExclusions ? ", exclude fewer" : "")
                 + ", or ask for fewer replicas"
@@ -89,7 +89,7 @@ record MissingChunks(
         }
         return chunks
                 + (hasExclusions
-                        ? ", but too many are excluded, or stand beside a segment of the extent"
+                        ? ", but too many are excluded, or share a host with a segment of the extent"
                         : ", on too few nodes");
     }
 

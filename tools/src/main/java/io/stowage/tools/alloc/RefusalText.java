@@ -46,13 +46,13 @@ record RefusalText(
      */
     String why(final Outcome outcome, final AllocatedItem item, final int asked, final int had) {
         final String tellsMore = outcome.position() > 0
-                ? "; 'stowage explain --position " + outcome.position() + "' on the server's machine tells more"
+                ? "; for details, run 'stowage explain --position " + outcome.position() + "' on the server's machine"
                 : "";
         final boolean passes = Refusals.passes(item.reason());
         final String missing;
         final String remedy;
         if (outcome.reason() == Reason.REBUILD_HEADROOM) {
-            missing = (asked > 1 ? "after those before it, " : "") + "an extent "
+            missing = (asked > 1 ? "after the preceding extents, " : "") + "an extent "
                     + MissingWords.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
             remedy = "free or add space, or lower "
                     + (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
@@ -69,7 +69,7 @@ record RefusalText(
                     hasExcluded);
             final boolean isBehindOthers =
                     asked > 1 && item.funnel().space() < item.funnel().tier();
-            missing = (isBehindOthers ? "after those before it, " : "") + chunks.why(withRoom(config, item));
+            missing = (isBehindOthers ? "after the preceding extents, " : "") + chunks.why(withRoom(config, item));
             remedy = chunks.remedy(item.reason());
         } else {
             return item.result() + ": "
@@ -105,9 +105,8 @@ record RefusalText(
                         && !isPartial
                         && item.result() == ResultCode.NO_SPACE
                         && item.funnel().notIsolated() > 0
-                ? "; of the " + Text.count(count)
-                        + " extents of a request all are granted or none: ask for fewer" + fitting(had)
-                        + ", or take what fits with --partial"
+                ? "; the " + Text.count(count) + " extents of a request are granted all or nothing: ask for fewer"
+                        + fitting(had) + ", or accept what fits with --partial"
                 : "";
     }
 
@@ -138,9 +137,7 @@ record RefusalText(
     }
 
     private static String kept(final HeadroomRow row) {
-        return row.keptBytes() == 0
-                ? "; the rest stays free, so that what is lost can be rebuilt"
-                : "; " + MissingWords.kept(row.keptBytes());
+        return row.keptBytes() == 0 ? "; the rest is reserved for rebuilds" : "; " + MissingWords.kept(row.keptBytes());
     }
 
     private static String loss(final @Nullable WorstLoss loss) {

@@ -69,7 +69,7 @@ public final class Resiliency {
         }
         final Matcher matcher = CODE.matcher(code);
         if (!matcher.matches()) {
-            throw new ParameterException(spec.commandLine(), "--ec is written like 4+2, not '" + code + "'");
+            throw new ParameterException(spec.commandLine(), "--ec must look like 4+2, not '" + code + "'");
         }
         return new Told(0, Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }

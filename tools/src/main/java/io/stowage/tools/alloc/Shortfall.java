@@ -33,20 +33,20 @@ record Shortfall(
             return "only " + some + "were reserved, ";
         }
         if (!givenBack.isWhole()) {
-            return "not all was reserved (" + some + "fitted and could not be given back"
+            return "the request was only partly reserved (" + some + "fitted and could not be released"
                     + (givenBack.failure().equals(why) ? "" : ": " + givenBack.failure()) + "), ";
         }
-        return (unknown == 0 ? "nothing was reserved" : "not all was reserved")
-                + (fitted == 0 ? ", " : " (" + some + "fitted and were given back), ");
+        return (unknown == 0 ? "nothing was reserved" : "the request was only partly reserved")
+                + (fitted == 0 ? ", " : " (" + some + "fitted and were released), ");
     }
 
     private String stays() {
         if (left + unknown == 0) {
             return "";
         }
-        return "; up to " + Text.count((long) left + unknown, "extent") + " may stay reserved for extent manager "
-                + sender.em() + " under space version " + sender.version() + ": 'stowage em show " + sender.em()
-                + "' tells, and "
+        return "; up to " + Text.count((long) left + unknown, "extent") + " may remain reserved for extent manager "
+                + sender.em() + " under space version " + sender.version() + ": check with 'stowage em show "
+                + sender.em() + "'; "
                 + (sender.em() == EmOptions.EM_DEFAULT
                         ? "'stowage em remove " + sender.em() + "' frees all of it"
                         : "its next report frees them");

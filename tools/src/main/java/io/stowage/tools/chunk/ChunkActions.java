@@ -74,7 +74,7 @@ final class ChunkActions {
             drain.run(verb + ' ' + subject + '?', confirmation, options, false);
             // Read anew: the wait may have been long.
             final String done =
-                    subject + " is forgotten: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
+                    subject + " is removed: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
             return tell(
                     drain.outcome(),
                     drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"),
@@ -135,10 +135,8 @@ final class ChunkActions {
             if (created.outcome().isOk() && former != null && former.displaced() != 0) {
                 terminal()
                         .error("warning: chunk " + former.displaced()
-                                + " had that address, and holds nothing; start its"
-                                + " daemon again as chunk " + had
-                                + " (docs/operating/backup.md), then: stowage chunk remove "
-                                + former.displaced());
+                                + " had that address and is empty; restart its daemon as chunk " + had
+                                + " (docs/operating/backup.md), then: stowage chunk remove " + former.displaced());
             }
             return tell(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());
         }
@@ -188,7 +186,7 @@ final class ChunkActions {
                             && chunk.adminState() == AdminState.IN_USE)
                     .max(Comparator.comparingInt(ChunkRow::chunk))
                     .map(chunk -> "chunk " + chunk.chunk() + " (" + fleet.name(chunk)
-                            + ") joined later and works: if that is not its successor, ")
+                            + ") joined later and is running: if that is not its replacement, ")
                     .orElse("");
             return "; " + running + "an empty disk in its place on " + fleet.nodeName(old.node()) + " (" + old.ip()
                     + ") becomes a new chunk";
@@ -227,8 +225,7 @@ final class ChunkActions {
             confirmation.require("Remove " + label() + '?' + drain.brief());
             return tell(
                     operator.command(() -> operator.client().removeChunk(chunk())),
-                    "chunk " + chunk()
-                            + " is being removed; once nothing is left there: stowage chunk complete-removal "
+                    "chunk " + chunk() + " is being removed; once it is empty, run: stowage chunk complete-removal "
                             + chunk(),
                     "chunk",
                     chunk());
@@ -291,7 +288,7 @@ final class ChunkActions {
             final boolean on = switched.equals("on");
             return tell(
                     operator.command(() -> operator.client().isolate(chunk(), on)),
-                    "chunk " + chunk() + (on ? " is isolated: it gets nothing new" : " is no longer isolated"),
+                    "chunk " + chunk() + (on ? " is isolated: it receives no new segments" : " is no longer isolated"),
                     "chunk",
                     chunk());
         }

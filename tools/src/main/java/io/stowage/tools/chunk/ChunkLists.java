@@ -88,7 +88,7 @@ public final class ChunkLists {
         }
         final String when = silent.lostAtMs() == 0 ? "when told" : "in " + Text.duration(silent.lostAtMs() - nowMs);
         return switch (silent.hold()) {
-            case MASS_FAILURE -> when + ", many are silent";
+            case MASS_FAILURE -> when + ", many are unresponsive";
             case MAINTENANCE -> when + ", in maintenance";
             default -> when;
         };
@@ -116,7 +116,7 @@ public final class ChunkLists {
                 Column.size("THIN RX", SpaceRow::thinRx).minor(3),
                 Column.size("THIN NOMINAL", SpaceRow::thinNominal).minor(3)));
         columns.addAll(PlaceColumns.domains(fleet, row -> fleet.nodeOf(row.chunk())));
-        return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has kept alive");
+        return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has sent a keepalive");
     }
 
     /** All chunks. */
@@ -193,17 +193,17 @@ public final class ChunkLists {
                             Column.figure("CHUNK", PeerRow::chunk),
                             Column.word("ADDRESS", row -> Text.address(row.ip(), row.port())),
                             Column.word("PATH", Peers::path)),
-                    "nobody to probe yet: 'stowage agent' runs on no other node, or has just begun");
+                    "no peers to probe yet: 'stowage agent' runs on no other node, or has just started");
         }
 
         private static String path(final PeerRow row) {
             if (row.isComplained() && row.complains()) {
-                return "poor both ways";
+                return "degraded both ways";
             }
             if (row.isComplained()) {
-                return "poor from here";
+                return "degraded from here";
             }
-            return row.complains() ? "poor from there" : "good";
+            return row.complains() ? "degraded from there" : "good";
         }
     }
 }

@@ -47,15 +47,15 @@ final class FormerId {
         }
         if (isKnown(created.id())) {
             throw new ToolException("that is the address of chunk " + created.id()
-                    + ", and nothing was changed; remove that chunk first, or name a free port");
+                    + ", and nothing was changed; remove that chunk first, or choose a free port");
         }
         // Older rules do not refuse an id that they cannot give: they give another one.
         takeBack(created.id(), nodes);
-        throw new ToolException("nothing was registered: below level " + RulesLevel.V0_3 + " of the rules "
+        throw new ToolException("nothing was registered: below feature level " + RulesLevel.V0_3 + " "
                 + (isKnown(id)
                         ? "chunk " + id + " keeps its address"
                         : "a chunk gets its former id only after 'serve --afresh'")
-                + "; 'stowage status' says what holds the level");
+                + "; 'stowage status' shows what holds the feature level back");
     }
 
     private boolean isKnown(final int chunk) {
@@ -67,7 +67,7 @@ final class FormerId {
         final Removal held = Removal.of(operator, chunk);
         if (held.segments() > 0 || held.pendingBytes() > 0) {
             throw new ToolException("that is the address of chunk " + chunk
-                    + ", which holds data, and nothing was changed; name a free port");
+                    + ", which holds data, and nothing was changed; choose a free port");
         }
     }
 
@@ -79,8 +79,8 @@ final class FormerId {
                         && operator.command(() -> operator.client().completeRemoval(chunk, isNodeNew))
                                 .isOk();
         if (!isGone) {
-            throw new ToolException("the server made chunk " + chunk + " in place of " + id
-                    + ", and keeps it; remove it: stowage chunk remove " + chunk);
+            throw new ToolException("the server created chunk " + chunk + " instead of " + id
+                    + "; remove it: stowage chunk remove " + chunk);
         }
     }
 }

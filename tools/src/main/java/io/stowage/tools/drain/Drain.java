@@ -123,7 +123,7 @@ public final class Drain {
         final List<ChunkRow> silent = silent();
         if (!inUse.isEmpty() && !options.isForced() && contract.lack().isPresent()) {
             throw new ToolException("nothing was done: " + contract.lack().orElseThrow()
-                    + ". With --force it starts now, and waits for that");
+                    + ". With --force the drain starts now and waits until that is resolved");
         }
         if (shows) {
             final Lines lines = new Lines();
@@ -138,7 +138,7 @@ public final class Drain {
         if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
             confirmation.require(question
                     + (shows ? "" : contract.brief())
-                    + (silent.isEmpty() ? "" : " Silent, and declared lost by this: " + names(silent) + '.'));
+                    + (silent.isEmpty() ? "" : " Unresponsive, and will be declared lost: " + names(silent) + '.'));
         }
         // Declared lost first: else a move from it would begin that cannot end.
         silent.forEach(chunk ->
@@ -174,7 +174,7 @@ public final class Drain {
     /** For people, where it is not done. */
     public String unfinished(final String head) {
         return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress())
-                + "; run the same command again to go on";
+                + "; run the same command again to resume";
     }
 
     /** Names and values for programs. */
@@ -283,7 +283,7 @@ public final class Drain {
         return operator.troubles().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
                 .findFirst()
-                .map(trouble -> "waiting for a report of extent manager " + trouble.subject() + " that is not refused")
+                .map(trouble -> "waiting for an accepted report from extent manager " + trouble.subject())
                 .orElse("");
     }
 
@@ -302,7 +302,7 @@ public final class Drain {
 
     private static ToolException cancelled(final int chunk) {
         return new ToolException(
-                "somebody has cancelled the removal of chunk " + chunk + "; run this again if it is to go after all");
+                "the removal of chunk " + chunk + " was cancelled elsewhere; run this command again to remove it");
     }
 
     /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */
@@ -336,7 +336,7 @@ public final class Drain {
             operator.poll();
             Progress.pause();
             if (Thread.currentThread().isInterrupted()) {
-                throw new ToolException("broken off while " + waitsFor + "; run the same command again to go on");
+                throw new ToolException("interrupted while " + waitsFor + "; run the same command again to resume");
             }
         }
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Emptying a set of chunks, which stay registered. */
 public final class DrainCommands {
     private static final String AGAIN =
-            "It may be broken off; the same command goes on, and with --dry-run shows how far it is.";
+            "You can interrupt this; the same command resumes it, and --dry-run shows its progress.";
 
     private DrainCommands() {}
 
@@ -40,7 +40,7 @@ public final class DrainCommands {
         @Override
         protected void check() {
             if (cancels && options.isDryRun()) {
-                throw new ParameterException(spec().commandLine(), "--cancel does not go with --dry-run");
+                throw new ParameterException(spec().commandLine(), "--cancel cannot be combined with --dry-run");
             }
         }
 
@@ -63,8 +63,8 @@ public final class DrainCommands {
             return tell(
                     drain.outcome(),
                     drain.isDone()
-                            ? "nothing is left on " + subject + ", and nothing new goes there; " + next
-                                    + " forgets, --cancel takes back into use"
+                            ? "nothing is left on " + subject + ", and no new data is placed there; remove with " + next
+                                    + ", or return to service with --cancel"
                             : drain.unfinished("the drain of " + subject + " is not done"),
                     drain.json("chunks", ids(chunks)));
         }

@@ -41,7 +41,7 @@ public final class NodeChoice {
 
     public void require(final CommandSpec spec) {
         if (isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "name nodes, or use --rack or --zone");
+            throw new ParameterException(spec.commandLine(), "specify nodes, or use --rack or --zone");
         }
     }
 
@@ -102,7 +102,7 @@ public final class NodeChoice {
             throw new ToolException(
                     paths.isEmpty()
                             ? "no rack '" + name + "'; 'stowage topology show' shows all"
-                            : "which rack? There are " + Lines.some(paths));
+                            : "the rack name is ambiguous; choose one of " + Lines.some(paths));
         }
         return found;
     }

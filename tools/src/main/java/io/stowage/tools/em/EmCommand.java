@@ -124,7 +124,7 @@ public final class EmCommand extends Group {
                             Column.count("MISSING", RecoveryRow::missing),
                             Column.count("WAIT FOR A SLOT", RecoveryRow::waitingForSlot),
                             Column.count("WAIT FOR SPACE", RecoveryRow::waitingForSpace)),
-                    "no extent managers that run anything on the chunks");
+                    "no extent managers have repositions on the chunks");
         }
     }
 
@@ -156,12 +156,12 @@ public final class EmCommand extends Group {
                     .filter(row -> row.em() == em)
                     .findFirst()
                     .map(row -> Text.bytes(row.pendingBytes()) + " reserved and " + Text.bytes(row.reportedBytes())
-                            + " reported are free from then on.")
+                            + " reported will be released.")
                     .orElse("It is not known.");
-            confirmation.require("Forget extent manager " + em + "? " + held);
+            confirmation.require("Remove extent manager " + em + "? " + held);
             return tell(
                     operator.command(() -> operator.client().removeEm(em)),
-                    "extent manager " + em + " is forgotten",
+                    "extent manager " + em + " is removed",
                     "em",
                     em);
         }

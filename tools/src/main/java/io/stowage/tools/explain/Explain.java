@@ -108,13 +108,13 @@ public final class Explain implements Runnable {
 
     private void check() {
         if (told != null && toldAsOption != null) {
-            throw wrong("which directory? Name it once, as DIR or by --dir");
+            throw wrong("specify the data directory once, as DIR or with --dir");
         }
         if (position == null && (em == null || version == null)) {
-            throw wrong("which request? Name its --position, or --em and --space-version");
+            throw wrong("specify the request with --position, or with --em and --space-version");
         }
         if (position != null && (em != null || version != null)) {
-            throw wrong("name either --position, or --em and --space-version");
+            throw wrong("specify either --position, or --em and --space-version");
         }
         if (item != null && item < 1) {
             throw wrong("--item counts from 1, not " + item);
@@ -188,7 +188,7 @@ public final class Explain implements Runnable {
             if (item != null && number >= explanation.items().size()) {
                 throw new ToolException("there is no item " + item + "; the request has "
                         + Text.count(explanation.items().size(), "item")
-                        + (explanation.items().isEmpty() ? " that was looked at" : ""));
+                        + (explanation.items().isEmpty() ? " that was evaluated" : ""));
             }
             if (extent != null) {
                 checkExtent(explanation, number, extent);

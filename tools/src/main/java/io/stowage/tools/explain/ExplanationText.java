@@ -136,7 +136,7 @@ final class ExplanationText {
             default ->
                 RefusalWords.code(item.result(), item.reason()) + ": nothing was granted"
                         + (item.extents().size() > 1
-                                ? ", for extent " + item.extents().size() + " of " + asked + " did not fit"
+                                ? ", because extent " + item.extents().size() + " of " + asked + " did not fit"
                                 : "");
         };
     }
@@ -145,10 +145,10 @@ final class ExplanationText {
         return Text.count(f.registered()) + " registered, " + Text.count(f.inPool()) + " in the pool, "
                 + Text.count(f.inUse()) + " in use, " + Text.count(f.healthy()) + " healthy, "
                 + Text.count(f.notIsolated()) + " not isolated, " + Text.count(f.tier()) + " with the tier, "
-                + Text.count(f.space()) + " with room for " + Text.bytes(asked.segmentBytes())
+                + Text.count(f.space()) + " with space for " + Text.bytes(asked.segmentBytes())
                 + (f.spread() == f.space()
                         ? ""
-                        : ", " + Text.count(f.spread()) + " neither excluded nor beside the extent")
+                        : ", " + Text.count(f.spread()) + " neither excluded nor on a host of the extent")
                 + (f.spread() == 0
                         ? ""
                         : ": on " + Text.count(f.nodes(), "node") + " in " + Text.count(f.racks(), "rack") + " in "
@@ -159,28 +159,30 @@ final class ExplanationText {
         return slots == null || slots.free() == Slots.NOT_ASKED
                 ? ""
                 : "; " + Text.count(slots.free()) + " of these with a free slot, " + Text.count(slots.reachable())
-                        + " of these reached from a chunk to read from";
+                        + " of these reachable from a source chunk";
     }
 
     private void writeHeadroom(final @Nullable Headroom headroom) {
         if (headroom != null && headroom.keptBytes() > 0) {
             line(
                     "headroom  ",
-                    "new data may take " + Text.bytes(headroom.leftBytes()) + " and leaves "
+                    "new data may use " + Text.bytes(headroom.leftBytes()) + ", leaving "
                             + Text.bytes(headroom.keptBytes()) + " for rebuilds" + Words.loss(headroom));
         }
     }
 
     private void writeWays(final Item item) {
-        String lead = "way out   ";
+        String lead = "remedy    ";
         for (final WaysOut.WayOut way : ways) {
             line(lead, way.text() + (way.command().isEmpty() ? "" : ": " + way.command()));
             lead = "       or ";
         }
         if (ways.isEmpty() && WaysOut.mayHelp(item)) {
-            line(lead, "none of what can be tried here makes it fit");
+            line(lead, "none of the changes that were tried makes the request fit");
         } else if (!ways.isEmpty()) {
-            line("          ", "(each was tried on a copy of the state at this position, and granted)");
+            line(
+                    "          ",
+                    "(each was tested on a copy of the state at this position, and the request was granted)");
         }
     }
 
@@ -210,12 +212,12 @@ final class ExplanationText {
             line(
                     "tried     ",
                     (all.size() == 2 ? "extent 1" : "extents 1 to " + (all.size() - 1))
-                            + " found chunks, which were given back");
+                            + " found chunks, which were released");
         }
         line(
                 all.size() > 1 ? "          " : "tried     ",
                 "extent " + all.size() + " found " + (last.equals("-") ? "none" : last) + "; --extent " + all.size()
-                        + " tells why");
+                        + " shows why");
     }
 
     private String extentTable(final Item item) {
@@ -246,7 +248,7 @@ final class ExplanationText {
     }
 
     private static String outcome(final Item item, final int i) {
-        return i < item.granted() ? "" : "did not fit, given back";
+        return i < item.granted() ? "" : "did not fit, released";
     }
 
     private void writeExtent(final Item item, final Extent told, final int index) {
@@ -274,12 +276,12 @@ final class ExplanationText {
                         + PickWords.of(explanation, item.asked(), segment, index == 0));
         final List<Row> rows = new ArrayList<>();
         rows.add(new Row(item.granted() > 0 ? "chosen" : "found", chosen));
-        PickWords.losers(segment).forEach(each -> rows.add(new Row("drawn", each)));
-        segment.others().forEach(each -> rows.add(new Row("not drawn", each)));
+        PickWords.losers(segment).forEach(each -> rows.add(new Row("sampled", each)));
+        segment.others().forEach(each -> rows.add(new Row("not sampled", each)));
         lines.add(candidateTable(rows));
         final int untold = segment.groupSize() - rows.size();
         if (untold > 0 && !segment.others().isEmpty()) {
-            lines.add("             and " + Text.count(untold) + " more that were not drawn");
+            lines.add("             and " + Text.count(untold) + " more that were not sampled");
         }
     }
 
@@ -301,7 +303,7 @@ final class ExplanationText {
                 Column.figure(
                         "CAPACITY", row -> Text.bytes(row.candidate().place().capacityBytes())),
                 Column.figure("LOAD", row -> Words.load(row.candidate().load(), decimals)),
-                Column.figure("ROOM", row -> Text.bytes(row.candidate().roomBytes()))));
+                Column.figure("FREE", row -> Text.bytes(row.candidate().roomBytes()))));
         if (hasRunning) {
             columns.add(Column.figure("RUNNING", row -> row.candidate().running()));
         }

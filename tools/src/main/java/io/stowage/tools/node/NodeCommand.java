@@ -176,16 +176,16 @@ public final class NodeCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             if (operator.rules().level() < 2) {
-                throw new ToolException("nodes keep their names until the level of the rules has risen to 2;"
-                        + " 'stowage status' tells what holds it back");
+                throw new ToolException(
+                        "renaming a node needs feature level 2; 'stowage status' shows what holds the level back");
             }
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
             // The engine lets nodes share a name, but commands could not tell them apart by it.
             for (final NodeRow other : FleetSearch.called(operator.nodes(), name.strip())) {
                 if (other.node() != node) {
-                    throw new ToolException("'" + name + "' names node " + other.node() + " (" + other.dataIp()
-                            + ") already; choose another name, or rename that node first");
+                    throw new ToolException("'" + name + "' is already the name of node " + other.node() + " ("
+                            + other.dataIp() + "); choose another name, or rename that node first");
                 }
             }
             return tell(
@@ -216,7 +216,7 @@ public final class NodeCommand extends Group {
             final int node = named.node(operator);
             return tell(
                     operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
-                    "node " + node + " stands in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
+                    "node " + node + " is located in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
                     "node",
                     node);
         }
@@ -277,7 +277,8 @@ public final class NodeCommand extends Group {
             final long untilMs = lastsMs == 0 ? 0 : operator.status().timeMs() + lastsMs;
             return tell(
                     operator.command(() -> operator.client().maintenance(node, untilMs, on)),
-                    "node " + node + (on ? " is in maintenance: its chunks get nothing new" : " is back in service"),
+                    "node " + node
+                            + (on ? " is in maintenance: its chunks receive no new segments" : " is back in service"),
                     "node",
                     node);
         }

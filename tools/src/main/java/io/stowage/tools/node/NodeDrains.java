@@ -101,7 +101,7 @@ final class NodeDrains {
             }
             return tell(
                     operator.command(() -> operator.client().removeNode(id)),
-                    "node " + id + " is forgotten"
+                    "node " + id + " is removed"
                             + (chunks.isEmpty()
                                     ? ""
                                     : " with its chunks: " + fleet.nodeName(id) + " may be switched off now"),
@@ -128,14 +128,14 @@ final class NodeDrains {
             final int id = node.node();
             final List<ChunkRow> old = ofOldMachine(chunks, fleet.nodeName(id));
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
-            final String kept = "what joined later is taken for the new machine, and stays: " + Drain.names(staying);
+            final String kept = "chunks that joined later are assumed to be the new machine's, and are kept: "
+                    + Drain.names(staying);
             final String question = "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
                     + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
             final String done = staying.isEmpty()
-                    ? "node " + id
-                            + " has no chunks any more: the old machine may be switched off now, and the new one is"
-                            + " awaited at " + node.dataIp() + ", with empty disks"
-                    : "node " + id + " is rid of its old chunks; " + kept;
+                    ? "node " + id + " has no chunks left: switch off the old machine, and start the new one at "
+                            + node.dataIp() + " with empty disks"
+                    : "the old chunks of node " + id + " are removed; " + kept;
             return drain(
                     operator,
                     fleet,
@@ -163,7 +163,7 @@ final class NodeDrains {
                     + chunks.getLast().chunk();
             if (last == null && chunks.stream().skip(old.size()).anyMatch(Replace::isGoing)) {
                 throw new ToolException("nothing was done: " + name + " has " + Drain.names(chunks)
-                        + ", of which some work. To empty all: '" + all + "'; for one disk: 'stowage chunk replace'");
+                        + ", some of them working. To empty all: '" + all + "'; for one disk: 'stowage chunk replace'");
             }
             if (old.isEmpty()) {
                 throw new ToolException("nothing to do: " + name + " has only " + Drain.names(chunks)

@@ -44,7 +44,7 @@ public final class PoolCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final Created created = operator.createPool(name);
-            return tell(created.outcome(), "pool " + created.id() + " is there: " + name, "pool", created.id());
+            return tell(created.outcome(), "pool " + created.id() + " exists: " + name, "pool", created.id());
         }
     }
 

@@ -60,7 +60,7 @@ final class PinningAdvisor {
         final CpuSet wanted = isPinned ? loop : CpuSet.of(bestCpu());
         final CpuSet shared = set(coresOf(wanted).stream().filter(cpu -> !isolated.contains(cpu)));
         if (isPinned && shared.count() == 0) {
-            return Advice.fine(SHARED_CORES, "the loop has CPU " + loop + " for itself");
+            return Advice.fine(SHARED_CORES, "the loop has CPU " + loop + " to itself");
         }
         final String found;
         if (isPinned) {
@@ -106,7 +106,7 @@ final class PinningAdvisor {
         }
         final CpuSet near = cpusNearCards();
         if (near.count() == 0 || online.count() == 0) {
-            return Advice.unknown(NUMA, "no network card in use tells its node");
+            return Advice.unknown(NUMA, "no network card in use reports its NUMA node");
         }
         final String where = cards.stream()
                 .flatMap(
@@ -163,7 +163,7 @@ final class PinningAdvisor {
         try {
             return network.carrying(InetAddress.ofLiteral(host));
         } catch (final IllegalArgumentException aName) {
-            return Reading.unavailable(host + " is no address");
+            return Reading.unavailable(host + " is not an address");
         }
     }
 

@@ -123,7 +123,7 @@ public final class Probe implements Runnable {
     private Advisor advisor() {
         if (directory.isTold() && !Files.isDirectory(directory.path())) {
             throw new ToolException(
-                    "there is no data directory " + directory.path() + "; name the server's with --dir");
+                    "there is no data directory " + directory.path() + "; specify the server's with --dir");
         }
         final Settings settings =
                 Settings.load(configurationFile(), Invocation.of(spec).overrides());

@@ -105,13 +105,13 @@ public final class BalancePreview {
                                     + (row.toMoveBytes() == 0
                                             ? ""
                                             : "; " + Text.bytes(row.toMoveBytes())
-                                                    + " stand beyond the targets, too little to start (BALANCE_START_PPM)"))
+                                                    + " exceed the targets, too little to start (BALANCE_START_PPM)"))
                     .add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm()));
         } else {
             lines.add(
                             "to move",
                             Text.bytes(row.toMoveBytes())
-                                    + ": what chunks hold beyond their targets, and so the least that evens them out"
+                                    + ": the excess over the chunks' targets, which is the minimum needed to balance them"
                                     + (row.underWayBytes() == 0
                                             ? ""
                                             : "; " + Text.bytes(row.underWayBytes()) + " more are under way"))

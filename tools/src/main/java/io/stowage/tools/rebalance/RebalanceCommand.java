@@ -91,7 +91,7 @@ public final class RebalanceCommand extends Group {
             Steering.require(operator, SUBJECT);
             return tell(
                     operator.command(() -> operator.client().pauseRebalance(true)),
-                    "balance is paused, and so is spread repair: copies that run will end; drains and rebuilds go on",
+                    "balance and spread repair are paused: running copies will finish; drains and rebuilds continue",
                     "paused",
                     true);
         }
@@ -190,7 +190,7 @@ public final class RebalanceCommand extends Group {
         @Override
         protected final void check() {
             if (nodes.isEmpty() && chunks.isEmpty()) {
-                throw new ParameterException(spec().commandLine(), "name nodes, or use --rack, --zone or --chunk");
+                throw new ParameterException(spec().commandLine(), "specify nodes, or use --rack, --zone or --chunk");
             }
         }
 
@@ -202,7 +202,7 @@ public final class RebalanceCommand extends Group {
                     .distinct()
                     .toList();
             if (chosen.isEmpty()) {
-                throw new ToolException("nothing was done: no chunk is there");
+                throw new ToolException("nothing was done: no chunk matches");
             }
             return tell(
                     inTurn(operator, chosen, chunk -> operator.client().leaveOutOfBalance(chunk.chunk(), on)),
@@ -220,7 +220,7 @@ public final class RebalanceCommand extends Group {
     static final class Exclude extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {
-            return leaveOut(operator, true, "balance takes nothing from, and gives nothing to ");
+            return leaveOut(operator, true, "balance moves no data to or from ");
         }
     }
 

@@ -42,7 +42,7 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
         for (final String word : plain.split("[\\s,]+", -1)) {
             final Matcher asHours = HOURS.matcher(word);
             if (asHours.matches()) {
-                require(hours == null, "there is one window, with one span of hours");
+                require(hours == null, "only one window with one time range is supported");
                 hours = asHours;
             } else if (days(word) != 0) {
                 days |= days(word);
@@ -51,8 +51,8 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
                         !word.equals("never") && !word.equals("off"),
                         "to stop balance, use 'stowage rebalance pause'; to have no window, write always");
                 final Optional<ZoneId> named = zone(word);
-                require(named.isPresent(), "'" + word + "' is no span of hours, day or time zone; " + FORMS);
-                require(zone == null, "name one time zone");
+                require(named.isPresent(), "'" + word + "' is not a time range, day or time zone; " + FORMS);
+                require(zone == null, "specify only one time zone");
                 zone = named.orElseThrow();
             }
         }
@@ -66,7 +66,7 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
         final int hour = Integer.parseInt(hours.group(group));
         final int minute = hours.group(group + 1) == null ? 0 : Integer.parseInt(hours.group(group + 1));
         final boolean isOfTwelve = isOfTwelve(hours, group);
-        require(isOfTwelve(hours, 1) == isOfTwelve(hours, 4), "write am or pm behind both times, or behind none");
+        require(isOfTwelve(hours, 1) == isOfTwelve(hours, 4), "write am or pm after both times, or after neither");
         final int ofDay = (isOfTwelve ? hour % NOON + (hours.group(group + 2).equals("pm") ? NOON : 0) : hour)
                         * Window.MINUTES_PER_HOUR
                 + minute;
@@ -74,7 +74,7 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
                 minute < Window.MINUTES_PER_HOUR
                         && ofDay < Window.MINUTES_PER_DAY + (group == 1 ? 0 : 1)
                         && (!isOfTwelve || (hour > 0 && hour <= NOON)),
-                "'" + hours.group() + "' has a time that no day has");
+                "'" + hours.group() + "' contains an invalid time of day");
         return ofDay % Window.MINUTES_PER_DAY;
     }
 

@@ -226,7 +226,7 @@ class MovesTest {
     void shouldNotKnowWhereAnExtentMayHaveOneSegmentOrNobodyHasTold() {
         site.report(++version, 1, 2, 3);
         pass(5);
-        assertNotKnown(stop(1), "has not told how wide");
+        assertNotKnown(stop(1), "has not reported the width of");
 
         site.run(
                 "{'command':'reserveForAllocation','em':21,'version':2,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3},"
@@ -235,7 +235,7 @@ class MovesTest {
 
         heartbeat = "";
         pass(40);
-        assertNotKnown(stop(1), "is silent");
+        assertNotKnown(stop(1), "is unresponsive");
     }
 
     private static void assertNotKnown(final StopCheck check, final String why) {

@@ -15,7 +15,7 @@ class MissingChunksTest {
 
         assertThat(missing.why("with room"))
                 .isEqualTo(
-                        "an extent needs 3 nodes with room; 4 chunks have it, on too few nodes; without room: 2 chunks");
+                        "an extent needs 3 nodes with room; 4 chunks have it, on too few nodes; out of space: 2 chunks");
         assertThat(missing.remedy(Reason.TOO_FEW_DOMAINS))
                 .startsWith("add nodes")
                 .endsWith("MIN_SPREAD CHUNK");
@@ -32,7 +32,7 @@ class MissingChunksTest {
     @Test
     void shouldGuessWhatHelpsWhereAnOlderServerTellsNoReason() {
         assertThat(missing(new Funnel(3, 3, 3, 3, 3, 3, 1, 0), false).remedy(Reason.NONE))
-                .startsWith("ask for less");
+                .startsWith("request less");
     }
 
     private static MissingChunks missing(final Funnel funnel, final boolean hasExclusions) {

@@ -57,7 +57,7 @@ class AdoptIT {
             adopt(single, "three", 3);
             final ServerProcess old = run("serve", "--dir", single.toString());
             assertThat(old.awaitExit()).isEqualTo(1);
-            assertThat(String.join("\n", old.output())).contains("was given to others");
+            assertThat(String.join("\n", old.output())).contains("was handed over to other servers");
 
             serveAsMembers(clients, random, "three", 3);
             adopt(scratch.resolve("three").resolve("member-1"), "five", 5);

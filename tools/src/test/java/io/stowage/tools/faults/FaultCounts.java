@@ -45,7 +45,7 @@ final class FaultCounts {
             snapshots += line.contains(SNAPSHOT_MADE) ? 1 : 0;
             failedSnapshots += line.contains("no snapshot was made: ") ? 1 : 0;
             startsFromSnapshot += line.contains("loaded the snapshot at position ") ? 1 : 0;
-            leftOut += line.contains(" is left out: ") ? 1 : 0;
+            leftOut += line.contains(" is skipped: ") ? 1 : 0;
         }
     }
 

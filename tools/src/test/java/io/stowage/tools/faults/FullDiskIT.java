@@ -75,7 +75,7 @@ class FullDiskIT {
 
             // when
             disk.free();
-            server.await("there is space for the journal again");
+            server.await("the journal has free space again");
 
             // then: and what was acknowledged before and after survives a kill
             registerNode(operator).orThrow();

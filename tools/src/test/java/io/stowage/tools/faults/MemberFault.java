@@ -172,7 +172,7 @@ interface MemberFault {
             public boolean isFelt(final MemberFleet members) {
                 return !members.process(member).isAlive()
                         || members.process(member).said().stream()
-                                .anyMatch(line -> line.contains("the journal of this member ends"));
+                                .anyMatch(line -> line.contains("this member stops writing its journal"));
             }
 
             @Override

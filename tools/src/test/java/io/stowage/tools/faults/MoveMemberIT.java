@@ -71,7 +71,7 @@ class MoveMemberIT {
         final ServerProcess late = members(fleet, other, moved + "=127.0.0.8", "--generation", "1");
         load.during(late::isAlive);
         assertThat(late.awaitExit()).isNotZero();
-        assertThat(late.output()).anyMatch(line -> line.contains("the list of generation 1 is in force"));
+        assertThat(late.output()).anyMatch(line -> line.contains("the current member list has generation 1"));
     }
 
     private static ServerProcess members(

@@ -40,8 +40,8 @@ class StandingMemberIT {
             // then
             assertThat(process.awaitExit()).as("%s", process.output()).isEqualTo(1);
             assertThat(String.join("\n", process.output()))
-                    .contains("Aeron Cluster ended this member by itself")
-                    .contains("Start it again")
+                    .contains("Aeron Cluster terminated this member")
+                    .contains("then restart it")
                     .doesNotContain("failed to close due to timeout");
             fleet.start(member);
             fleet.awaitCaughtUp();

@@ -65,8 +65,8 @@ class StoppedServerIT {
                 // then: it cannot go on, and says so
                 assertThat(server.awaitExit()).isNotZero();
                 assertThat(server.output())
-                        .anySatisfy(line -> assertThat(line)
-                                .contains("this process was stopped for longer", "start the server again"));
+                        .anySatisfy(line ->
+                                assertThat(line).contains("this process stalled for longer", "restart the server"));
             }
             try (ServerProcess server = start()) {
                 reconcile(clients, SmallServer.channel(server));

@@ -196,7 +196,7 @@ public final class ServerConnection implements AutoCloseable {
             // It names each door, and what happened there.
             return failure.result() == ResultCode.NULL_VAL
                     ? new NoAnswerException(said, failure)
-                    : new ToolException(said.replace("that authority", "that CA with --tls-ca"), failure);
+                    : new ToolException(said.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
         }
         final String message = failure.result() == ResultCode.NULL_VAL
                 ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)

@@ -51,9 +51,9 @@ public final class History {
     public Moment at(final long position) {
         final long oldest = JournalDirectory.oldestState(directory);
         if (position <= oldest) {
-            throw new ToolException("what is known in " + directory + " begins behind position " + Text.count(oldest)
-                    + ", and the request stood at " + Text.count(position)
-                    + ": try the folder of another member, or a backup");
+            throw new ToolException("the history in " + directory + " begins after position " + Text.count(oldest)
+                    + ", but the request is at " + Text.count(position)
+                    + ": try another member's data directory, or a backup");
         }
         final Engine engine = before(position);
         boolean isFound = false;
@@ -126,8 +126,8 @@ public final class History {
             }
             final DirectBuffer frame = at.frame();
             if (Reservation.of(at.position(), at.timestampMs(), frame, 0, frame.capacity()) == null) {
-                throw new ToolException("position " + wanted + " is that of a "
-                        + schema.name(frame, 0, frame.capacity()) + ", not of a reservation"
+                throw new ToolException("position " + wanted + " holds a " + schema.name(frame, 0, frame.capacity())
+                        + ", not a reservation"
                         + (reservationBefore == 0
                                 ? "; there is none before it"
                                 : "; the last one before it is at " + reservationBefore));
@@ -188,11 +188,12 @@ public final class History {
             return "the journal in " + directory + " is empty: nothing was reserved yet";
         }
         if (versions.isEmpty()) {
-            return "nobody has reserved anything yet in the " + Text.count(entries) + " entries of " + directory;
+            return "no reservation was made in the " + Text.count(entries) + " entries of " + directory;
         }
         final NavigableSet<Long> ofEm = versions.get(em);
         if (ofEm == null) {
-            return "extent manager " + em + " has reserved nothing; those that have are " + someOf(versions.keySet());
+            return "extent manager " + em + " has no reservations; extent managers with reservations: "
+                    + someOf(versions.keySet());
         }
         return "extent manager " + em + " has reserved nothing under version " + version + "; its versions are "
                 + nearest(ofEm, version);

@@ -74,8 +74,8 @@ public final class LastRefusals {
             do {
                 if (System.nanoTime() - deadlineNs >= 0
                         || Thread.currentThread().isInterrupted()) {
-                    throw new ToolException("the journal since the last snapshot takes longer than " + LIMIT_SECONDS
-                            + " s to apply; ask by 'stowage explain', or set a smaller snapshot.interval-bytes");
+                    throw new ToolException("replaying the journal since the last snapshot takes longer than "
+                            + LIMIT_SECONDS + " s; use 'stowage explain', or lower snapshot.interval-bytes");
                 }
                 delivered = reader.poll((position, timestampMs, sessionId, flags, buffer, offset, length) -> {
                     sinceMs = Math.min(sinceMs, timestampMs);

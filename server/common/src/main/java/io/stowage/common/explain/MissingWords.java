@@ -11,7 +11,7 @@ public final class MissingWords {
     /** As in {@code with >= 16 MiB above the reserve of 5 %}. */
     public static String withRoom(final long segmentBytes, final long reservePpm, final boolean isThin) {
         return "with >= " + Text.bytes(segmentBytes) + " above the reserve of " + Words.share(reservePpm)
-                + (isThin ? " and within the limits of thin data" : "");
+                + (isThin ? " and within the thin provisioning limits" : "");
     }
 
     /** As in {@code 2 have it}. */
@@ -19,22 +19,22 @@ public final class MissingWords {
         return (count == 0 ? "none has" : count + (count == 1 ? " has" : " have")) + " it";
     }
 
-    /** As in {@code held back: chunk 3 is on node n3 in maintenance}. */
+    /** As in {@code unavailable: chunk 3 is on node n3 in maintenance}. */
     public static String heldBack(final List<HeldBack> chunks) {
-        return "held back: " + Words.heldBack(chunks);
+        return "unavailable: " + Words.heldBack(chunks);
     }
 
     /** As in {@code needs 768 MiB, and new data may take no more}. */
     public static String beyondHeadroom(final long neededBytes, final long leftBytes) {
-        return "needs " + Text.bytes(neededBytes) + ", and new data may take "
+        return "needs " + Text.bytes(neededBytes) + ", but new data may use "
                 + (leftBytes == 0
                         ? "no more"
-                        : "only " + Text.bytes(leftBytes) + " more: " + Text.bytes(neededBytes - leftBytes)
-                                + " are missing");
+                        : "only " + Text.bytes(leftBytes) + " more (" + Text.bytes(neededBytes - leftBytes)
+                                + " short)");
     }
 
     /** What the rebuild headroom keeps. */
     public static String kept(final long keptBytes) {
-        return "the other " + Text.bytes(keptBytes) + " of room stay free, so that what is lost can be rebuilt";
+        return "the other " + Text.bytes(keptBytes) + " of free space is reserved for rebuilds";
     }
 }

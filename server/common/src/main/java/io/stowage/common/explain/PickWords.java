@@ -25,27 +25,30 @@ public final class PickWords {
         final List<String> parts = new ArrayList<>();
         final Step step = segment.steps().getLast();
         if (step.scope() == PlacementTrace.SCOPE_CRITICAL) {
-            parts.add("here for so much of the free room that every further extent needs it");
+            parts.add("this domain has so much of the free space that every further extent needs it");
             parts.add(group(explanation, step));
             parts.add(load(explanation, asked, segment, step));
             return String.join("; ", parts);
         }
         if (step.scope() == PlacementTrace.SCOPE_MOVE) {
             return segment.isPreferred()
-                    ? "the preferred chunk, which spreads the extent no less"
-                    : level(segment, step, false) + "; there the emptiest that can take the move, with no less spread";
+                    ? "the preferred chunk, which does not reduce the extent's spread"
+                    : level(segment, step, false)
+                            + "; the emptiest chunk there that can take the move without reducing spread";
         }
         if (asked.zone() != 0) {
             parts.add(
                     switch (step.scope()) {
                         case PlacementTrace.SCOPE_PREFERRED_ZONE ->
-                            "in the preferred zone " + asked.zoneName() + ", which lacks its share";
+                            "in the preferred zone " + asked.zoneName() + ", which does not have its share yet";
                         case PlacementTrace.SCOPE_OTHER_ZONES ->
-                            "outside the preferred zone " + asked.zoneName() + ", which has its share";
+                            "outside the preferred zone " + asked.zoneName() + ", which already has its share";
                         case PlacementTrace.SCOPE_PREFERRED_CHUNK ->
                             "outside the preferred zone " + asked.zoneName()
-                                    + ", for the preferred chunk stands elsewhere";
-                        default -> "anywhere in the pool, for the preferred zone " + asked.zoneName() + " left nothing";
+                                    + ", because the preferred chunk is in another zone";
+                        default ->
+                            "anywhere in the pool, because the preferred zone " + asked.zoneName()
+                                    + " has no candidate";
                     });
         }
         parts.add(level(segment, step, isFirst && asked.existing().isEmpty()));
@@ -61,7 +64,7 @@ public final class PickWords {
                 .flatMap(candidates -> candidates)
                 .map(Candidate::place)
                 .filter(place -> place.score() < DiskTable.SOUND)
-                .map(place -> "chunk " + place.chunk() + " is ailing, and counts with " + place.score()
+                .map(place -> "chunk " + place.chunk() + " is degraded and is weighted at " + place.score()
                         + " % of its capacity")
                 .distinct()
                 .toList();
@@ -69,7 +72,7 @@ public final class PickWords {
 
     private static String level(final Segment segment, final Step step, final boolean isFirst) {
         if (isFirst) {
-            return "the first segment of the extent, free to stand anywhere";
+            return "the first segment of the extent, so any location is allowed";
         }
         final Candidate chosen = segment.chosen();
         final boolean hasBrick = chosen != null && !chosen.place().brick().isEmpty();
@@ -110,8 +113,8 @@ public final class PickWords {
                 "the high-water mark of " + Words.share(explanation.rules().highWaterPpm());
         return switch (step.group()) {
             case PlacementTrace.GROUP_BELOW_HIGH_WATER -> "stays below " + mark;
-            case PlacementTrace.GROUP_AMPLE -> "above " + mark + ", for nothing below it is left";
-            default -> "nothing has room for a whole extent any more";
+            case PlacementTrace.GROUP_AMPLE -> "above " + mark + ", because no candidate is below it";
+            default -> "no candidate has space for a whole extent";
         };
     }
 
@@ -122,10 +125,10 @@ public final class PickWords {
             return "";
         }
         if (segment.isPreferred() && explanation.reposition() == RepositionKind.RECOVER) {
-            return "the preferred chunk, where it is renewed";
+            return "the preferred chunk, where the segment is rebuilt in place";
         }
         if (segment.isPreferred()) {
-            return "the preferred chunk, not loaded beyond "
+            return "the preferred chunk, whose load is at most "
                     + Words.share(explanation.rules().localityPpm());
         }
         if (segment.groupSize() == 1) {
@@ -133,7 +136,7 @@ public final class PickWords {
         }
         final String among = "out of " + Text.count(segment.groupSize());
         if (step.group() == PlacementTrace.GROUP_TIGHT) {
-            return "the roomiest " + among + ", with " + Text.bytes(chosen.roomBytes());
+            return "the most free space " + among + ", with " + Text.bytes(chosen.roomBytes());
         }
         final boolean protects =
                 explanation.reposition() == RepositionKind.RECOVER || asked.purpose() == Purpose.TEMPORARY;
@@ -153,14 +156,14 @@ public final class PickWords {
         losers.sort(order(protects));
         if (losers.isEmpty()) {
             return switch (segment.drawn().size()) {
-                case 0, 1 -> "drawn " + among;
-                case 2 -> "drawn " + among + ", both times";
-                default -> "drawn " + among + ", all " + segment.drawn().size() + " times";
+                case 0, 1 -> "sampled " + among;
+                case 2 -> "sampled " + among + ", both times";
+                default -> "sampled " + among + ", all " + segment.drawn().size() + " times";
             };
         }
         final Candidate second = losers.getFirst();
         final boolean areTwo = losers.size() == 1;
-        final String drawn = (losers.size() + 1) + " candidates drawn " + among;
+        final String drawn = (losers.size() + 1) + " candidates sampled " + among;
         if (order(protects).compare(chosen, second) == 0) {
             return "the first of " + drawn + ", " + (areTwo ? "both" : "none less") + " loaded "
                     + Words.load(chosen.load(), Words.decimals(List.of(chosen.load())));
@@ -189,7 +192,8 @@ public final class PickWords {
                 && others.getFirst().load() < chosen.load()
                 && order(protects).compare(others.getFirst(), chosen) < 0;
         return isBetter
-                ? " (a less loaded one was not drawn: chance draws, lest an empty chunk get every segment)"
+                ? " (a less loaded chunk was not sampled: random sampling keeps an empty chunk from getting"
+                        + " every segment)"
                 : "";
     }
 

@@ -40,32 +40,31 @@ public final class RefusalWords {
                 List.of((asked.unknown().isEmpty()
                                 ? "there is no chunk " + asked.replace()
                                 : "there is no such chunk: " + Words.list(asked.unknown()))
-                        + ", where the extent was said to have a segment");
-            case PREFERS_EXCLUDED -> List.of("chunk " + asked.prefer() + " is preferred and excluded at once");
+                        + ", listed as holding a segment of the extent");
+            case PREFERS_EXCLUDED -> List.of("chunk " + asked.prefer() + " is both preferred and excluded");
             case BAD_RESILIENCY ->
                 List.of(
                         item.found() > item.expected()
-                                ? "an extent has at most " + item.expected()
-                                        + " segments, existing ones among them, not " + item.found()
-                                : "either replicas or an erasure code, not " + asked.replicas() + " replicas and "
-                                        + asked.data() + "+" + asked.parity() + " shards");
+                                ? "an extent can have at most " + item.expected()
+                                        + " segments, including existing ones, not " + item.found()
+                                : "specify either replicas or erasure coding, not both " + asked.replicas()
+                                        + " replicas and " + asked.data() + "+" + asked.parity() + " shards");
             case BAD_SIZE ->
                 List.of(
                         asked.extents() < 1
-                                ? "no extent was asked for"
+                                ? "no extents were requested"
                                 : "a segment of " + Text.count(asked.segmentBytes()) + " bytes is out of range");
             case BAD_ENUM -> List.of("a field has a value that this version does not know");
             case TOO_MANY_ITEMS ->
-                List.of(Text.count(item.found())
-                        + " segments, excluded or existing chunks are more than the limit of "
+                List.of(Text.count(item.found()) + " segments, excluded or existing chunks exceed the limit of "
                         + Text.count(item.expected()) + "; split the request");
             case DUPLICATE_ROW ->
-                List.of("chunk " + item.found() + " is named twice, and holds one segment of an extent at most");
+                List.of("chunk " + item.found() + " is listed twice, but can hold only one segment of an extent");
             case LICENCE_EXPIRED ->
-                List.of("the licence has expired by " + Instant.ofEpochMilli(explanation.timestampMs()));
+                List.of("the licence had expired by " + Instant.ofEpochMilli(explanation.timestampMs()));
             case LIMIT_REACHED ->
-                List.of(
-                        "the server's table of reservations is full; report the space, or start it with a higher limit");
+                List.of("the server's reservation table is full; send a space report, or restart the server with a"
+                        + " higher limit");
             default ->
                 switch (item.result()) {
                     case NO_SOURCE -> noSource(item);
@@ -89,15 +88,15 @@ public final class RefusalWords {
                         ? needed + "the extent has " + item.found()
                                 + " left: its data is lost, unless a LOST chunk comes back"
                         : needed + "the extent has " + item.found()
-                                + " on chunks that keep alive; bring the silent ones back");
+                                + " on responsive chunks; bring the unresponsive chunks back");
     }
 
     private static List<String> noSource(final Item item) {
         return List.of(
                 item.asked().existing().isEmpty()
-                        ? "no chunk with a remaining segment was named"
+                        ? "the request lists no chunk with a remaining segment"
                         : "none of " + Words.chunks(item.asked().existing())
-                                + " keeps alive; bring one of them back to read from");
+                                + " is responsive; bring one of them back as a source");
     }
 
     /** The asker waits, and is told when a slot is free. */
@@ -108,11 +107,10 @@ public final class RefusalWords {
                 .collect(Collectors.joining(", "));
         return List.of(
                 slots.free() == Slots.NOT_ASKED
-                        ? "too few of the chunks to read from have a free slot: " + sources + "; each may run "
-                                + slots.limit()
-                        : "every chunk that could take it runs " + Text.count(slots.limit(), "reposition")
-                                + ", as many as it may",
-                "it waits, and begins when one of them ends");
+                        ? "too few source chunks have a free slot: " + sources + "; each may run " + slots.limit()
+                        : "every possible destination already runs its limit of "
+                                + Text.count(slots.limit(), "reposition"),
+                "the copy waits until one of them finishes");
     }
 
     private static List<String> headroom(final Item item) {
@@ -161,7 +159,7 @@ public final class RefusalWords {
         }
         if (!asked.excluded().isEmpty() && funnel.space() > funnel.spread()) {
             lines.add((funnel.space() - funnel.spread())
-                    + " with room are excluded, or stand beside a segment of the extent");
+                    + " with enough space are excluded, or share a host with a segment of the extent");
         }
         return lines;
     }
@@ -190,9 +188,9 @@ public final class RefusalWords {
         final List<String> parts = new ArrayList<>();
         add(parts, funnel, Lack.RESERVE, "down to the reserve");
         add(parts, funnel, Lack.THIN_WATERMARK, "up to the thin watermark");
-        add(parts, funnel, Lack.OVERSUBSCRIPTION, "up to the oversubscription of thin data");
-        add(parts, funnel, Lack.PRIORITIZED_SHARE, "up to the share of prioritized data");
-        return parts.isEmpty() ? "" : "without room: " + String.join(", ", parts);
+        add(parts, funnel, Lack.OVERSUBSCRIPTION, "up to the thin oversubscription limit");
+        add(parts, funnel, Lack.PRIORITIZED_SHARE, "up to the limit for prioritized data");
+        return parts.isEmpty() ? "" : "out of space: " + String.join(", ", parts);
     }
 
     private static void add(final List<String> parts, final Funnel funnel, final Lack lack, final String text) {

@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 public final class UnusableChunks {
     /** What keeps a chunk from taking anything: the first that holds counts. */
     private enum Cause {
-        REMOVED("being removed", "take one back with 'stowage chunk cancel-removal'"),
-        NEW("not heard yet", "wait for its first keepalive, or look whether its daemon runs"),
-        SILENT("silent", "see that their daemons run and reach the server"),
-        LOST("lost", "see that their daemons run and reach the server"),
+        REMOVED("being removed", "return one to service with 'stowage chunk cancel-removal'"),
+        NEW("awaiting a first keepalive", "wait for the first keepalive, or check that the daemon is running"),
+        SILENT("silent", "check that their daemons are running and can reach the server"),
+        LOST("lost", "check that their daemons are running and can reach the server"),
         WARNING("reporting an error", "repair the disk or daemon"),
-        MAINTENANCE("in maintenance", "end a maintenance with 'stowage node maintenance NODE off'"),
-        ISOLATED("isolated", "let one back in with 'stowage chunk isolate CHUNK off'");
+        MAINTENANCE("in maintenance", "end maintenance with 'stowage node maintenance NODE off'"),
+        ISOLATED("isolated", "end the isolation with 'stowage chunk isolate CHUNK off'");
 
         private final String words;
         private final String remedy;
@@ -60,7 +60,7 @@ public final class UnusableChunks {
             return "no chunk is usable: none is registered";
         }
         if (counts.isEmpty()) {
-            return "no chunk is usable: the pool has none of the " + Text.count(registered) + " registered ones";
+            return "no chunk is usable: none of the " + Text.count(registered) + " registered chunks is in the pool";
         }
         final int total = counts.values().stream().mapToInt(Integer::intValue).sum();
         return "no chunk is usable: "
@@ -78,7 +78,7 @@ public final class UnusableChunks {
             return "start 'stowage agent' on the storage nodes";
         }
         return counts.isEmpty()
-                ? "move chunks into it, or name another pool"
+                ? "move chunks into it, or choose another pool"
                 : counts.keySet().stream().map(cause -> cause.remedy).distinct().collect(Collectors.joining(", or "));
     }
 }

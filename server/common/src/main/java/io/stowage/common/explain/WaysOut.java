@@ -227,7 +227,7 @@ public final class WaysOut {
         }
         if (low > 0) {
             ways.add(new WayOut(
-                    "leaving at most " + low + " % of the pool for rebuilds",
+                    "reserving at most " + low + " % of the pool for rebuilds",
                     "stowage config set REBUILD_HEADROOM_MAX_PPM " + low + "%"));
         }
     }
@@ -242,8 +242,8 @@ public final class WaysOut {
                 final RebuildHeadroom.Level kept = RebuildHeadroom.Level.of(level);
                 ways.add(new WayOut(
                         kept == RebuildHeadroom.Level.NONE
-                                ? "leaving nothing for rebuilds"
-                                : "leaving room for the rebuild of a " + Words.name(kept) + " only",
+                                ? "reserving no space for rebuilds"
+                                : "reserving space to rebuild only a " + Words.name(kept),
                         "stowage config set REBUILD_HEADROOM " + kept));
                 return;
             }

@@ -35,7 +35,7 @@ public final class Words {
             parts.add(shape + " of " + size
                     + (asked.extents() == 1 ? "" : " for each of " + Text.count(asked.extents(), "extent")));
         } else {
-            parts.add("a place for 1 segment of " + size + " (the extent has " + shape + ")");
+            parts.add("a destination for 1 segment of " + size + " (the extent has " + shape + ")");
         }
         parts.add(asked.provision().name().toLowerCase(Locale.ROOT));
         parts.add(asked.tier().name());
@@ -59,19 +59,19 @@ public final class Words {
             parts.add("strict spread");
         }
         if (asked.isPartial()) {
-            parts.add("less is welcome");
+            parts.add("partial grant allowed");
         }
         if (asked.prefer() != 0) {
-            parts.add("rather on chunk " + asked.prefer());
+            parts.add("preferring chunk " + asked.prefer());
         }
         if (asked.zone() != 0) {
-            parts.add("most of them in zone " + asked.zoneName());
+            parts.add("preferring zone " + asked.zoneName());
         }
         if (!asked.excluded().isEmpty()) {
             parts.add("not on " + chunks(asked.excluded()));
         }
         if (!asked.existing().isEmpty()) {
-            parts.add("beside " + (kind == null ? "segments on " : "the sources on ") + chunks(asked.existing()));
+            parts.add("with " + (kind == null ? "segments on " : "the sources on ") + chunks(asked.existing()));
         }
         return String.join(", ", parts);
     }
@@ -146,8 +146,9 @@ public final class Words {
             return lost + "all of it can be rebuilt";
         }
         final long percent = PERCENT * (headroom.rebuiltBytes() >> 10) / Math.max(1, headroom.heldBytes() >> 10);
-        return lost + (percent == 0 ? "nothing" : "about " + percent + " %") + " of it can be rebuilt; "
-                + Text.bytes(headroom.missingBytes()) + " more on other nodes makes it all";
+        return lost + (percent == 0 ? "nothing" : "about " + percent + " %")
+                + " of it can be rebuilt; a full rebuild needs " + Text.bytes(headroom.missingBytes())
+                + " more on other nodes";
     }
 
     static boolean canRelease(final HeldBack held) {

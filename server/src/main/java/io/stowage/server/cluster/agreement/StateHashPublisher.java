@@ -71,9 +71,8 @@ public final class StateHashPublisher implements AutoCloseable {
         final boolean isWanted = ctx.members().size() > 1 || ctx.upgradePolicy() == UpgradePolicy.AUTO;
         final boolean isTaken = ctx.canProveItself();
         if (isWanted && !isTaken) {
-            LOGGER.warn(
-                    "this member neither compares its state with the others' nor agrees to newer rules: there is no secret for the role"
-                            + " MEMBER; add one to the secrets of all members, as 'stowage init' writes it");
+            LOGGER.warn("this member cannot compare state hashes or agree to a higher feature level: there is no"
+                    + " secret for the role MEMBER; add one to the secrets of all members, as 'stowage init' does");
         }
         final StateHashPublisher publisher = new StateHashPublisher(ctx, names, isWanted && isTaken);
         if (publisher.isOn) {
@@ -111,7 +110,7 @@ public final class StateHashPublisher implements AutoCloseable {
 
     private void onError(final Throwable error) {
         task.end();
-        LOGGER.error("this member compares its state with the others' no longer: {}", error.getMessage(), error);
+        LOGGER.error("this member has stopped comparing state hashes: {}", error.getMessage(), error);
     }
 
     /** False where something is left, also where the driver or the cluster could not be reached for now. */
@@ -128,7 +127,7 @@ public final class StateHashPublisher implements AutoCloseable {
     private boolean tellAll() {
         final InetAddress own = names.address(ctx.memberId());
         if (own == null) {
-            count(false, "this member's own name leads to no address");
+            count(false, "this member's own host name does not resolve");
             return false;
         }
         try (MemberSession session = new MemberSession(ctx, own, aeron(), TIMEOUT_NS, start << Integer.SIZE)) {
@@ -179,7 +178,7 @@ public final class StateHashPublisher implements AutoCloseable {
         failuresInARow = isTold ? 0 : failuresInARow + 1;
         if (failuresInARow == FAILURES_TO_REPORT) {
             LOGGER.warn(
-                    "the hash of this member's state could not be told to the others for a while: {}; it is tried again",
+                    "this member's state hash could not be sent to the others for a while: {}; retrying",
                     trouble.isEmpty() ? "no answer came" : trouble);
         }
     }

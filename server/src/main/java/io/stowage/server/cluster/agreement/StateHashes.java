@@ -32,8 +32,9 @@ public final class StateHashes {
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberStateHashDecoder.class);
 
     private static final String ADVICE_WITHOUT_MAJORITY =
-            "all members stop, and no state is better than the others: keep the folders of all, find the cause with 'stowage journal"
-                    + " diff --other', and begin all members with one of them ('The majority is lost' in docs/operating/backup.md)";
+            "all members stop, because no state has a majority: keep all data directories, find the"
+                    + " cause with 'stowage journal diff --other', and restore all members from one of them ('The"
+                    + " majority is lost' in docs/operating/backup.md)";
 
     private final ClusterMemberContext ctx;
     private final StateHashPublisher hashPublisher;
@@ -186,17 +187,16 @@ public final class StateHashes {
             case DIFFERS ->
                 throw stop(
                         HostDirectory.DIVERGED_ADVICE,
-                        "the state of this member is not that of the majority at position " + position
+                        "the state of this member differs from the majority's at position " + position
                                 + " of the log (its hash is " + Long.toHexString(votes.ownHash()) + ", theirs "
                                 + Long.toHexString(votes.majorityHash()) + ")");
             case OTHER_RULES -> {
                 if (hasArrived) {
                     throw new ServerException(
-                            "the limits of this member, or other settings that decide what a command does, are not"
-                                    + " those of the majority: give it theirs (" + LimitsFile.of(ctx.directory())
-                                    + " has its own) and start it"
-                                    + " again; these are limits.*, server.max-command-bytes, session.operator-may-act-for-others,"
-                                    + " cluster.hash-interval-bytes and cluster.members");
+                            "this member's limits, or other settings that affect the result of a command, differ from"
+                                    + " the majority's: copy theirs (" + LimitsFile.of(ctx.directory())
+                                    + " has its own) and restart it; the settings are limits.*, server.max-command-bytes,"
+                                    + " session.operator-may-act-for-others, cluster.hash-interval-bytes and cluster.members");
                 }
             }
             case SCATTERED ->

@@ -59,8 +59,8 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         }
         if (!ChunkFeed.canTellOfAll(ctx)) {
             LOGGER.warn(
-                    "chunks cannot speak in datagrams: a command of {} bytes cannot tell that all {} were heard; raise"
-                            + " server.max-command-bytes and media.term-bytes, or lower limits.chunks, on all members",
+                    "chunks cannot use datagrams: a command of {} bytes cannot hold the keepalives of all {};"
+                            + " raise server.max-command-bytes and media.term-bytes, or lower limits.chunks, on all members",
                     ChunkFeed.maxFrameLength(ctx),
                     ctx.limits().chunks());
             return null;
@@ -79,7 +79,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
             return opened;
         } catch (final IOException e) {
             LOGGER.warn(
-                    "chunks cannot speak in datagrams to {}:{} ({}): free the port; until then they have streams",
+                    "cannot listen for chunk datagrams on {}:{} ({}): free the port; until then chunks use Aeron streams",
                     own.getHostAddress(),
                     port,
                     e.getMessage());

@@ -115,15 +115,16 @@ public final class HandOverHost implements AutoCloseable {
             return;
         }
         LOGGER.warn(
-                "member {} has got nowhere for {} s, at step {} of the election; it has read the log up to position {}, and applied it up to {}: {}",
+                "member {} has made no progress for {} s, at step {} of the election; it has read the log up"
+                        + " to position {}, and applied it up to {}: {}",
                 ctx.memberId(),
                 joining.stoodSeconds(),
                 step,
                 agreed,
                 applied,
                 verdict == JoinWatch.Verdict.BEGIN_AGAIN
-                        ? "it leaves the cluster, and joins again"
-                        : "check that a majority of the members runs and reaches it, and see 'stowage errors'");
+                        ? "it will leave the cluster and rejoin"
+                        : "check that a majority of the members is running and can reach it, and see 'stowage errors'");
         if (verdict == JoinWatch.Verdict.BEGIN_AGAIN) {
             core.leave();
             try (Aeron aeron = connect()) {
@@ -147,7 +148,7 @@ public final class HandOverHost implements AutoCloseable {
         if (!await(() -> others.heard() >= membersNeeded, ctx.elections().electionTimeoutNs())) {
             final int heard = others.heard();
             LOGGER.warn(
-                    "member {} goes on leading: it takes {} other members to elect another leader, and {} are heard of",
+                    "member {} remains the leader: electing another takes {} other members, and {} are reachable",
                     ctx.memberId(),
                     membersNeeded,
                     heard);
@@ -161,7 +162,7 @@ public final class HandOverHost implements AutoCloseable {
 
     private void leaveAndComeBack() {
         final long begunNs = System.nanoTime();
-        LOGGER.info("member {} leaves the cluster for a moment, so that another member leads", ctx.memberId());
+        LOGGER.info("member {} leaves the cluster briefly so that another member is elected leader", ctx.memberId());
         core.leave();
         final boolean isLed = awaitSuccessor();
         if (task.isEnded()) {
@@ -169,10 +170,10 @@ public final class HandOverHost implements AutoCloseable {
         }
         core.join();
         LOGGER.info(
-                "member {} comes back after {} ms: {}",
+                "member {} rejoins after {} ms: {}",
                 ctx.memberId(),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs),
-                isLed ? "another member leads" : "no other member was heard to lead in that time");
+                isLed ? "another member is the leader" : "no other leader was seen in that time");
     }
 
     /** Back too early, this member would be elected again: nobody's log is longer than that of the last leader. */

@@ -135,7 +135,7 @@ public final class LeadershipControl {
     }
 
     private void want(final String why) {
-        LOGGER.info("member {} leads and wants to hand over: {}", memberId, why);
+        LOGGER.info("member {} is the leader and wants to hand over: {}", memberId, why);
         handOver.want();
     }
 

@@ -71,7 +71,7 @@ public final class ArchiveEnds {
         final boolean[] isWhole = {false};
         final String words = said(out ->
                 isWhole[0] = ArchiveTool.verifyRecording(out, archive, recording, Set.of(), CHECKSUM_NAME, file -> {
-                    LOGGER.warn("the last entry of {} was not written whole: it is cut off", file);
+                    LOGGER.warn("the last entry of {} was only partly written and has been truncated", file);
                     return true;
                 }));
         if (!isWhole[0]) {

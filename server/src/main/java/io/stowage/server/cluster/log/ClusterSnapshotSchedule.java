@@ -85,7 +85,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         }
         positionThen = Math.max(positionThen, loaded.getAsLong());
         if (now - positionThen >= intervalBytes && hasRoom() && takeSnapshot.getAsBoolean()) {
-            LOGGER.info("all members save their state, at about position {}", now);
+            LOGGER.info("all members take a snapshot at about position {}", now);
             positionThen = now;
         }
     }
@@ -97,7 +97,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         final boolean hasRoom = freeBytes >= neededBytes;
         if (!hasRoom && !isRoomMissed) {
             LOGGER.warn(
-                    "no snapshot is asked for: {} has {} bytes free, {} are needed; make room on the disks of all members",
+                    "skipping the snapshot: {} has {} bytes free, {} are needed; free space on the disks of all members",
                     archive,
                     freeBytes,
                     neededBytes);

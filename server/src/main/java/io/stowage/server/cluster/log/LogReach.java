@@ -78,9 +78,9 @@ public final class LogReach implements AutoCloseable {
             }
             final long end = own.getMaxRecordedPosition(recordingId);
             if (end < Math.max(needed, term.termBaseLogPosition) || isEmpty(own, recordings, needed)) {
-                throw new ServerException("what this member had last is not in "
-                        + ctx.directory().resolve("archive")
-                        + ", as after a loss of power at journal.sync = process: " + remedy(ctx));
+                throw new ServerException("this member's latest entries are missing from "
+                        + ctx.directory().resolve("archive") + ", as after a power loss with journal.sync = process: "
+                        + remedy(ctx));
             }
             return end;
         } catch (final ArchiveException e) {
@@ -138,7 +138,7 @@ public final class LogReach implements AutoCloseable {
 
     private void onError(final Throwable error) {
         LOGGER.warn(
-                "whether the others have the log that this member needs could not be asked; it is tried again", error);
+                "could not ask the other members whether they have the log that this member needs; retrying", error);
     }
 
     /**
@@ -190,7 +190,7 @@ public final class LogReach implements AutoCloseable {
             onUnreachable.accept(new ServerException(text));
         } else if (!isWarned) {
             isWarned = true;
-            LOGGER.warn("{}; it goes on as long as another one leads", text);
+            LOGGER.warn("{}; it continues as long as another member is the leader", text);
         }
     }
 

@@ -47,7 +47,8 @@ public final class MemberListFile {
         } catch (final IOException | IllegalArgumentException e) {
             throw new ServerException(
                     "the member list " + file + " cannot be read (" + e.getMessage()
-                            + "); delete it, and see that the names of the members lead to where they run, in DNS or /etc/hosts",
+                            + "); delete it, and check that the members' host names resolve to their current machines in"
+                            + " DNS or /etc/hosts",
                     e);
         }
     }
@@ -76,7 +77,7 @@ public final class MemberListFile {
         if (lines.size() < 2
                 || !lines.getFirst().startsWith(GENERATION)
                 || !lines.getLast().equals(END)) {
-            throw new IllegalArgumentException("it is cut off");
+            throw new IllegalArgumentException("it is truncated");
         }
         final Map<Integer, String> hosts = new TreeMap<>();
         for (final String line : lines.subList(1, lines.size() - 1)) {

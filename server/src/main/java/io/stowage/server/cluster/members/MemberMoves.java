@@ -67,8 +67,8 @@ public final class MemberMoves {
             MemberListFile.write(ctx.directory(), list);
         } catch (final IOException e) {
             LOGGER.error(
-                    "the member list of generation {} cannot be kept in {} ({}); make room, or correct its permissions:"
-                            + " before the next list this member starts with the one before",
+                    "the member list of generation {} cannot be stored in {} ({}); check free space and"
+                            + " permissions: until the next list, this member starts with the previous one",
                     list.generation(),
                     ctx.directory(),
                     e.getMessage());

@@ -70,8 +70,8 @@ public final class MoveWatch implements AutoCloseable {
         }
         final long generation = names.list().generation();
         if (startedAt == null) {
-            throw new ServerException("the host " + startedWith + " of this member in the member list of generation "
-                    + generation + " is not known here; correct it in DNS or /etc/hosts");
+            throw new ServerException("this member's host " + startedWith + " in the member list of generation "
+                    + generation + " does not resolve; correct it in DNS or /etc/hosts");
         }
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.bind(new InetSocketAddress(startedAt, 0));
@@ -104,7 +104,7 @@ public final class MoveWatch implements AutoCloseable {
 
     /** A look that fails is repeated. */
     private void onError(final Throwable error) {
-        report("where its name leads cannot be looked up (" + error + ")");
+        report("its host name cannot be resolved (" + error + ")");
     }
 
     /** What a name leads to may change without a list; then the member goes on, as one that no list names. */
@@ -117,8 +117,8 @@ public final class MoveWatch implements AutoCloseable {
     private @Nullable String obstacle() {
         final String host = names.host(ctx.memberId());
         if (names.address(ctx.memberId()) == null) {
-            return "the host " + host + " is not known here, and this member goes on until it is; correct it in DNS or"
-                    + " /etc/hosts";
+            return "the host " + host
+                    + " does not resolve, and this member continues until it does; correct it in DNS or /etc/hosts";
         }
         if (!isLeader.getAsBoolean()) {
             return null;
@@ -127,8 +127,8 @@ public final class MoveWatch implements AutoCloseable {
         final int heard = others.heard();
         return heard >= needed
                 ? null
-                : "it is to move to " + host + ", and goes on leading until " + needed
-                        + " other members are heard of, who can elect another leader (now " + heard + "); start them";
+                : "it is due to move to " + host + ", and remains the leader until " + needed
+                        + " other members are reachable to elect a new one (now " + heard + "); start them";
     }
 
     private void go() {

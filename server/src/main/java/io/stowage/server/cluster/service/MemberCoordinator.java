@@ -58,7 +58,7 @@ final class MemberCoordinator {
     /** A member was elected, this one or another, and leads from a position of the replicated log on; every member reads it there. */
     void beginTerm(final int leader, final long termId, final long logPosition) {
         LOGGER.info(
-                "member {}: member {} leads, in term {} from position {} of the replicated log on",
+                "member {}: member {} leads, in term {} from position {} of the replicated log",
                 memberId,
                 leader,
                 termId,

@@ -34,7 +34,7 @@ public final class MemberFailure {
             return asked;
         }
         if (cause.compareAndSet(null, failed)) {
-            LOGGER.error("the member stops: {}", failed.getMessage(), failed);
+            LOGGER.error("the member is stopping: {}", failed.getMessage(), failed);
         }
         return new AgentTerminationException(failed);
     }

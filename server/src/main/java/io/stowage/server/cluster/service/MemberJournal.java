@@ -84,8 +84,8 @@ public final class MemberJournal implements AutoCloseable {
         if (end < position || begin > position) {
             opened.close();
             LOGGER.warn(
-                    "the journal holds positions {} to {}, this member's state comes from a snapshot at {}: the journal was"
-                            + " set aside as {}, and begins anew",
+                    "the journal holds positions {} to {}, but this member's state comes from a snapshot at {}:"
+                            + " the journal was set aside as {}, and a new one begins",
                     begin,
                     end,
                     position,
@@ -120,8 +120,8 @@ public final class MemberJournal implements AutoCloseable {
             LOGGER.warn("snapshots beyond position {} were set aside in {}", position, beyond);
         }
         LOGGER.warn(
-                "the journal of this member is damaged; it was set aside as {}, and begins anew at position {}, for the cluster's"
-                        + " log has all that counts: {}",
+                "the journal of this member is damaged; it was set aside as {}, and a new one begins at"
+                        + " position {} (the replicated log is authoritative): {}",
                 Journal.setAside(lock, position),
                 position,
                 damaged.getMessage());
@@ -247,8 +247,8 @@ public final class MemberJournal implements AutoCloseable {
                 }
                 end(found);
             } else if (!target.checkSpace()) {
-                end(new JournalException("the disk of the journal is nearly full, with " + target.freeBytes()
-                        + " bytes left; make room, then start this member again"));
+                end(new JournalException("the journal's disk is nearly full, with " + target.freeBytes()
+                        + " bytes left; free space, then restart this member"));
             }
         }
         return workCount;
@@ -258,7 +258,7 @@ public final class MemberJournal implements AutoCloseable {
     private void end(final JournalException why) {
         appender = null;
         isBatchOpen = false;
-        LOGGER.error("the journal of this member ends, until its next start: {}", why.getMessage());
+        LOGGER.error("this member stops writing its journal until it is restarted: {}", why.getMessage());
         errorHandler.onError(why);
     }
 
@@ -272,7 +272,7 @@ public final class MemberJournal implements AutoCloseable {
             try {
                 journal.close();
             } catch (final JournalException e) {
-                LOGGER.error("the journal of this member was not closed in order: {}", e.getMessage());
+                LOGGER.error("the journal of this member was not closed cleanly: {}", e.getMessage());
                 errorHandler.onError(e);
             }
         }

@@ -39,16 +39,16 @@ final class MemberSnapshotReader implements AutoCloseable {
     }
 
     void onFrame(final DirectBuffer buffer, final int offset, final int length) {
-        require(length >= SECOND_OFFSET && !isDone, "it has a frame that is none of it");
+        require(length >= SECOND_OFFSET && !isDone, "it contains a foreign frame");
         final int type = buffer.getInt(offset + TYPE_OFFSET, LITTLE_ENDIAN);
         final int detail = buffer.getInt(offset + DETAIL_OFFSET, LITTLE_ENDIAN);
         final long first = buffer.getLong(offset + FIRST_OFFSET, LITTLE_ENDIAN);
         if (type == PIECE) {
-            require(detail > 0 && length >= SECOND_OFFSET + detail, "a piece is shorter than it says");
+            require(detail > 0 && length >= SECOND_OFFSET + detail, "a piece is shorter than its declared length");
             onPiece(first, buffer, offset + SECOND_OFFSET, detail);
             return;
         }
-        require(length >= LENGTH, "a frame is cut off");
+        require(length >= LENGTH, "a frame is truncated");
         final long second = buffer.getLong(offset + SECOND_OFFSET, LITTLE_ENDIAN);
         switch (type) {
             case BEGIN -> onBegin(detail, first);
@@ -95,7 +95,7 @@ final class MemberSnapshotReader implements AutoCloseable {
     }
 
     private void onSession(final int state, final long sessionId, final long whenRefusedMs) {
-        require(state >= 0 && state < STATES.length, "a session is in no state that there is");
+        require(state >= 0 && state < STATES.length, "a session has an unknown state");
         states.put(sessionId, state);
         refusedAtMs.put(sessionId, whenRefusedMs);
     }

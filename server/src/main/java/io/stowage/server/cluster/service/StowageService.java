@@ -172,7 +172,7 @@ public final class StowageService implements ClusteredService {
                 throw new ServerException(
                         "this member is empty, and the cluster began with a state that is not in its log: run"
                                 + " 'stowage cluster replace-member " + ctx.memberId()
-                                + "' in an empty folder, which brings it");
+                                + "' in an empty directory to fetch it");
             }
             if (!engine.isStarted()) {
                 apply(
@@ -441,7 +441,7 @@ public final class StowageService implements ClusteredService {
         }
         final int level = raise.level();
         if (upgrade.raise(level, (int) raise.release(), raiseEntry(timestamp))) {
-            LOGGER.info("member {}: level {} of the rules is in force", ctx.memberId(), level);
+            LOGGER.info("member {}: feature level {} is in effect", ctx.memberId(), level);
         }
         if (replies().isLeading()) {
             replies().accept(session, screen.correlationId(), engine.position());
@@ -547,7 +547,7 @@ public final class StowageService implements ClusteredService {
         final Principal principal = Principal.decode(client.encodedPrincipal());
         if (principal == null) {
             throw new ServerException("session " + client.id()
-                    + " was opened by a leader that is no member of Stowage; start all members with this program");
+                    + " was opened by a leader that is not a Stowage member; start all members with this program");
         }
         return principal;
     }
@@ -555,15 +555,15 @@ public final class StowageService implements ClusteredService {
     private void requireSameCluster(final Principal principal) {
         final UUID theirs = new UUID(principal.clusterHigh(), principal.clusterLow());
         if (!theirs.equals(ctx.clusterId())) {
-            throw new ServerException("the leader is of cluster " + theirs + ", this member of " + ctx.clusterId()
-                    + "; give all members the same cluster");
+            throw new ServerException("the leader belongs to cluster " + theirs + ", this member to " + ctx.clusterId()
+                    + "; configure the same cluster on all members");
         }
         if (principal.rulesHash() != ctx.rulesHash() && !hasWarnedOfRules) {
             hasWarnedOfRules = true;
             LOGGER.warn(
-                    "the leader of term {} had other limits than this member, or other settings that must be the same on all:"
-                            + " unless they were changed since, give all members the same; one that differs from a majority stops"
-                            + " when the members compare their states",
+                    "the leader of term {} differed from this member in its limits or other settings that must"
+                            + " match: unless they have been changed since, make them equal on all members; a member that"
+                            + " differs from the majority stops when state hashes are compared",
                     leadershipTermId);
         }
     }
@@ -581,9 +581,8 @@ public final class StowageService implements ClusteredService {
         }
         final UUID found = new UUID(engine.clusterHigh(), engine.clusterLow());
         if (engine.isStarted() && !found.equals(ctx.clusterId())) {
-            throw new ServerException(
-                    "the cluster's snapshot is of cluster " + found + ", this member of " + ctx.clusterId()
-                            + "; set server.cluster-id to the snapshot's, or take the snapshot of this cluster");
+            throw new ServerException("the cluster's snapshot belongs to cluster " + found + ", this member to "
+                    + ctx.clusterId() + "; set server.cluster-id to the snapshot's, or use a snapshot of this cluster");
         }
     }
 

@@ -189,15 +189,13 @@ public final class MemberAssembly implements AutoCloseable {
 
     private String obstacle() {
         if (!core.isIn()) {
-            return "another member to lead, before it joins again";
+            return "another member to become leader, before it rejoins";
         }
         if (!core.hasLeader()) {
             return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
         }
         final long behind = core.commitPosition() - figures.logPosition();
-        return behind < CAUGHT_UP_BYTES
-                ? ""
-                : "the log: " + behind + " bytes of what the members agreed on are not applied yet";
+        return behind < CAUGHT_UP_BYTES ? "" : "the log: " + behind + " committed bytes are not applied yet";
     }
 
     private @Nullable MemberDoor openDoor(final MemberNames names) {
@@ -423,9 +421,10 @@ public final class MemberAssembly implements AutoCloseable {
     /** A member that leaves to come back ends its agents too, which is no end. */
     private void onTerminated() {
         if (core.isIn() && failure.cause() == null && movedTo == null && !host.isClosing()) {
-            failure.stop(new ServerException("Aeron Cluster ended this member by itself: it stood still for longer than"
-                    + " media.liveness-timeout, or its archive or disk failed; its log and " + ServerErrorLog.FILE
-                    + " tell which. Start it again"));
+            failure.stop(new ServerException(
+                    "Aeron Cluster terminated this member: it stalled for longer than media.liveness-timeout, or"
+                            + " its archive or disk failed; see its log and " + ServerErrorLog.FILE
+                            + " for the cause, then restart it"));
         }
         if (core.isIn() || failure.cause() != null) {
             end();
@@ -434,25 +433,23 @@ public final class MemberAssembly implements AutoCloseable {
 
     private void logStart() {
         LOGGER.info(
-                "member {} of cluster {} starts in {}: clients reach it at {}, it speaks schema version {}",
+                "member {} of cluster {} starts in {}: clients reach it at {}, schema version {}",
                 ctx.memberId(),
                 ctx.clusterId(),
                 ctx.directory(),
                 me().ingress(),
                 MessageHeaderDecoder.SCHEMA_VERSION);
         LOGGER.info(
-                "member {} waits up to {} ms for all other members to start, then goes on with a majority",
+                "member {} waits up to {} ms for all other members to start, then continues with a majority",
                 ctx.memberId(),
                 TimeUnit.NANOSECONDS.toMillis(ctx.elections().startupCanvassTimeoutNs()));
         host.logSetup(LOGGER);
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
-                    "no secrets are configured: whoever can use this machine is accepted in any role; run 'stowage init"
-                            + " --add-secrets'");
+                    "no secrets are configured: any local user is accepted in any role; run 'stowage init --add-secrets'");
         } else if (ctx.members().size() > 1 && ctx.sessions().secrets().isSharedByMembers()) {
-            LOGGER.warn(
-                    "the members share one secret, so that each could speak for another: give each one of its own, which"
-                            + " 'stowage init --members' writes; docs/operating/security.md says how to change secrets");
+            LOGGER.warn("the members share one secret, so each could impersonate another: give each its own, as"
+                    + " 'stowage init --members' does; docs/operating/security.md explains how to rotate secrets");
         }
         if (!ctx.members().areLoopback()) {
             LOGGER.warn(UdpEndpoint.OPEN_NETWORK);

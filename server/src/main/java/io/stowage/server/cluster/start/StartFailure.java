@@ -17,21 +17,22 @@ final class StartFailure {
         final Matcher unresolved = UNRESOLVED.matcher(message);
         if (unresolved.find()) {
             return new ServerException(
-                    "member " + member + " cannot start: the name " + unresolved.group(1)
-                            + " leads nowhere on this machine; add it to DNS or /etc/hosts, or correct cluster.members",
+                    "member " + member + " cannot start: the host name " + unresolved.group(1)
+                            + " does not resolve on this machine; add it to DNS or /etc/hosts, or correct cluster.members",
                     failure);
         }
         if (IN_USE.matcher(message).find()) {
             return new ServerException(
-                    "member " + member + " cannot start: one of its UDP ports is in use; stop what uses it (another"
-                            + " member?), or choose other ports in cluster.members. A server or member also takes the port"
-                            + " behind its own for datagrams, unless its server.datagram-port is none",
+                    "member " + member
+                            + " cannot start: one of its UDP ports is in use; stop what uses it (another member?), or"
+                            + " choose other ports in cluster.members. A server or member also uses the port after its own"
+                            + " for datagrams, unless its server.datagram-port is none",
                     failure);
         }
         return new ServerException(
-                "Aeron ended the start of member " + member + " (" + failure.getMessage()
-                        + "): where it stood still for longer than media.liveness-timeout, start it again; else check"
-                        + " ports, names and disk",
+                "Aeron aborted the start of member " + member + " (" + failure.getMessage()
+                        + "): if it stalled for longer than media.liveness-timeout, start it again; otherwise check"
+                        + " ports, host names and disk",
                 failure);
     }
 

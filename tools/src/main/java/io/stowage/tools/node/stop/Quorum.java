@@ -123,7 +123,7 @@ record Quorum(List<Member> members, boolean isCluster) {
     /** What is not known about the members. */
     Optional<String> doubt() {
         if (isCluster && members.isEmpty()) {
-            return Optional.of("it is not known where Stowage's members run; name all of them in --connect");
+            return Optional.of("the locations of Stowage's members are unknown; list all of them in --connect");
         }
         final List<String> unmatched = names(each -> each.nodes().isEmpty());
         return unmatched.isEmpty()

@@ -115,7 +115,7 @@ public final class StopCheck {
                         troubles.stream()
                                 .filter(row -> UNCOUNTED.contains(row.kind()))
                                 .map(TroubleRow::subject))
-                .forEach(em -> doubt(em, "has no report in force, and may hold anything there"));
+                .forEach(em -> doubt(em, "has no current space report, and may hold anything there"));
         if (troubles.stream().anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.found() > 0)) {
             doubts.add("the state is from a backup, and not all extent managers have reported since");
         }
@@ -143,9 +143,9 @@ public final class StopCheck {
         if (!isCopying && then < now && then < extents && (then == 0 || now >= extents)) {
             proofs.add(where(place)
                     + (then == 0
-                            ? " has no segment on any other node that runs"
+                            ? " has no segment on any other running node"
                             : " has at least " + Text.count(extents, "extent") + ", and only "
-                                    + Text.count(then, "segment") + " on the other nodes that run"));
+                                    + Text.count(then, "segment") + " on the other running nodes"));
         }
     }
 
@@ -166,7 +166,7 @@ public final class StopCheck {
                     + ", and an extent may have a segment on each");
         } else if (!isByNode && going.size() > 1) {
             doubts.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place)
-                    + " may stand on this node");
+                    + " may be on this node");
         }
         if (!going.isEmpty() && !away.isEmpty()) {
             doubts.add(where(place) + " has data on other chunks that are not in service: " + Lines.some(away));
@@ -185,7 +185,7 @@ public final class StopCheck {
     static String describeAway(final Fleet fleet, final ChunkRow chunk) {
         final String health = switch (chunk.health()) {
             case HEALTHY -> "";
-            case INITIALIZING -> "not heard yet";
+            case INITIALIZING -> "awaiting a first keepalive";
             case WARNING -> "faulty";
             case DISCONNECTED -> "silent";
             case LOST -> "lost";
@@ -218,16 +218,18 @@ public final class StopCheck {
         narrowest.forEach((em, width) -> {
             final MoverRow mover = movers.get(em);
             if (mover == null || mover.silentMs() > 0) {
-                doubt(em, "is silent, so what it misses is not known");
+                doubt(em, "is unresponsive, so its missing segments are unknown");
             } else if (degraded.contains(em)) {
                 doubt(em, "has missing or stale segments");
             } else if (width < 2) {
                 doubt(
                         em,
-                        width == 0 ? "has not told how wide its extents are" : "may have extents of a single segment");
+                        width == 0
+                                ? "has not reported the width of its extents"
+                                : "may have extents of a single segment");
             } else if (!mover.takesMoves()) {
                 // The only sign that its heartbeats are of a version which tells of both.
-                doubt(em, "takes no moves, and may be too old to tell of missing and stale segments");
+                doubt(em, "does not support moves, and may be too old to report missing and stale segments");
             }
         });
     }

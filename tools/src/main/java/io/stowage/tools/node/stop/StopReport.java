@@ -153,7 +153,7 @@ record StopReport(
             case AWAITED -> "has not answered in time";
             case UNRESPONSIVE -> "is unresponsive";
             case NO_SPACE_REPORT -> "has no current space report, and may hold anything there";
-            case TOO_OLD -> uncounted + "may be too old to report stale segments: it takes no moves";
+            case TOO_OLD -> uncounted + "may be too old to report stale segments: it does not support moves";
             case DEGRADED -> uncounted + "has missing or stale segments";
             case SINGLE_SEGMENTS -> uncounted + "may have extents of a single segment";
             case SEVERAL_SEGMENTS -> uncounted + "an extent may have several segments there";

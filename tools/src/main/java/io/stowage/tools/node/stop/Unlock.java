@@ -50,7 +50,7 @@ public final class Unlock extends ActionCommand {
             return tell(nothing, "the stop lock is free", "released", false, "holder", "");
         } else if (id == null && !isForced) {
             throw new ToolException(StopSession.describe(held.orElseThrow())
-                    + "; name its id, or break it with --force if its holder is gone");
+                    + "; specify its id, or break it with --force if its holder is gone");
         }
         final StopLock lock = id == null ? held.orElseThrow() : find(held, id);
         return tell(
