@@ -19,10 +19,11 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of a chunk: registers its node and itself, keeps alive with measured space and fences, and reconnects.
+ * The client for a storage daemon. It registers the node and the chunk, sends keepalives with space measurements and
+ * fences, and reconnects automatically.
  *
- * <p>Drive it by calling {@link #poll()} in a duty cycle, or give it to an {@code AgentInvoker} or {@code AgentRunner}. It
- * never blocks. Not thread-safe.
+ * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. Only
+ * {@link #connect} blocks. Not thread-safe.
  */
 public final class ChunkClient implements Agent, AutoCloseable {
     private final SessionLink link;
@@ -58,11 +59,12 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Connects, registers, and waits until keepalives flow, with the idle strategy of the session's context.
+     * Connects, registers, and blocks until keepalives are flowing. Waits with the idle strategy of the session's
+     * context.
      *
-     * @param context not used before.
+     * @param context a context that has not been used before.
      * @return a client in state {@link ChunkState#ALIVE}.
-     * @throws StowageException in one line what is wrong and what to do.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static ChunkClient connect(final Context context) {
         final ChunkClient client = open(context, Deadline.after(context.session, context.session.connectTimeoutNs()));
@@ -76,9 +78,9 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Starts to connect: {@link #poll()} the client. It goes on trying by itself.
+     * Starts connecting without blocking. The client retries as long as {@link #poll()} is called.
      *
-     * @param context not used before.
+     * @param context a context that has not been used before.
      * @return a client that is not registered yet.
      * @throws StowageException if the context is not valid.
      */
@@ -115,9 +117,9 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * One step of the duty cycle: session, registration, keepalives.
+     * Runs one step of the duty cycle: maintains the session, registers, and sends keepalives.
      *
-     * @return how much was done; 0 for nothing.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll() {
         int work = link.poll(frameHandler);
@@ -145,83 +147,67 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * A measurement that takes its time begins now; see {@link ChunkProtocol#startMeasurement}.
+     * Marks the start of a slow space measurement; see {@link ChunkProtocol#startMeasurement}.
      *
-     * @param measurement to be filled.
+     * @param measurement the measurement to fill in.
      */
     public void startMeasurement(final ChunkMeasurement measurement) {
         protocol.startMeasurement(measurement);
     }
 
     /**
-     * A measurement is complete; see {@link ChunkProtocol#completeMeasurement}.
+     * Submits a finished measurement; see {@link ChunkProtocol#completeMeasurement}.
      *
-     * @param measurement started before.
+     * @param measurement a measurement passed to {@link #startMeasurement} before.
      */
     public void completeMeasurement(final ChunkMeasurement measurement) {
         protocol.completeMeasurement(measurement);
     }
 
     /**
-     * The chunk's disk is gone; see {@link ChunkProtocol#diskGone}.
+     * Reports that the chunk's disk is gone; see {@link ChunkProtocol#diskGone}.
      *
-     * @param text for operators: which disk, and what is in its place.
+     * @param text a description for operators: which disk is gone, and what is in its place.
      */
     public void diskGone(final String text) {
         protocol.diskGone(text);
     }
 
     /**
-     * Whether what {@link #diskGone} says has been sent.
+     * Returns whether the report of {@link #diskGone} has been sent.
      *
-     * @return false before a session took it.
+     * @return false until a session has accepted it.
      */
     public boolean isDiskGoneTold() {
         return protocol.isDiskGoneTold();
     }
 
-    /** Asks whom this node is to probe; see {@link ChunkProtocol#findPeers}. */
+    /** Requests the peers that this node should probe; see {@link ChunkProtocol#findPeers}. */
     public void findPeers() {
         protocol.findPeers();
     }
 
-    /**
-     * Where this client stands.
-     *
-     * @return its state.
-     */
+    /** {@return the state of this client} */
     public ChunkState state() {
         return protocol.state();
     }
 
-    /**
-     * The chunk's id.
-     *
-     * @return 0 before it is registered.
-     */
+    /** {@return the chunk id, or 0 before registration} */
     public int chunk() {
         return protocol.chunk();
     }
 
-    /**
-     * The cluster of the server.
-     *
-     * @return its UUID; all zeros before the first session.
-     */
+    /** {@return the UUID of the server's cluster, or all zeros before the first session} */
     public UUID clusterId() {
         return clusterId;
     }
 
-    /**
-     * Whether {@link #close()} was called.
-     *
-     * @return true from then on.
-     */
+    /** {@return whether {@link #close()} has been called} */
     public boolean isClosed() {
         return link.isClosed();
     }
 
-    /** Ends the session. A shared Aeron stays open. Idempotent. */
+    /** Closes the session. A shared Aeron client stays open. Idempotent. */
     @Override
     public void close() {
         if (!link.isClosed()) {
@@ -270,7 +256,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
     }
 
-    /** Everything that a chunk's client needs; fluent, serves one client. */
+    /** Configuration of a {@link ChunkClient}, with fluent setters. Use each context for one client only. */
     public static final class Context {
         private SessionContext session = new SessionContext();
         private ChunkSettings settings = ChunkSettings.DEFAULTS;
@@ -280,14 +266,15 @@ public final class ChunkClient implements Agent, AutoCloseable {
         private @Nullable ChunkProbe probe;
         private ChunkListener listener = new ChunkListener() {};
 
-        /** All defaults; a registration is to be told. */
+        /** Creates a context with default settings. A registration must be set before use. */
         public Context() {}
 
         /**
-         * How to reach the server; the role is told by the client.
+         * Sets the connection settings. The client sets the role itself.
          *
-         * @param context with the chunk's incarnation, and its id as sender if it has one.
-         * @return this.
+         * @param context the settings, including the chunk's incarnation and, if the chunk has an id, that id as sender
+         *     id.
+         * @return this context.
          */
         public Context session(final SessionContext context) {
             session = context;
@@ -295,10 +282,10 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Times.
+         * Sets the intervals and timeouts.
          *
-         * @param values default: {@link ChunkSettings#DEFAULTS}.
-         * @return this.
+         * @param values the settings; {@link ChunkSettings#DEFAULTS} by default.
+         * @return this context.
          */
         public Context settings(final ChunkSettings values) {
             settings = values;
@@ -306,10 +293,10 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * What to register.
+         * Sets the chunk and node to register. Required.
          *
-         * @param what chunk and node.
-         * @return this.
+         * @param what the registration.
+         * @return this context.
          */
         public Context registration(final ChunkRegistration what) {
             registration = what;
@@ -317,11 +304,12 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Where the chunk's data is. The client keeps the chunk's id and cluster there, in the file {@link ChunkIdentity#FILE}, and tells them at the next start: the
-         * chunk keeps its id, also at another address, and no other cluster takes the disk for an empty one.
+         * Sets the chunk's data directory. The client stores the chunk id and cluster UUID there, in the file
+         * {@link ChunkIdentity#FILE}, and sends them at the next start. The chunk then keeps its id even at a new
+         * address, and no other cluster mistakes the disk for an empty one.
          *
-         * @param ofData is there; not told: nothing is kept.
-         * @return this.
+         * @param ofData an existing directory. If none is set, the identity is not stored.
+         * @return this context.
          */
         public Context directory(final Path ofData) {
             directory = ofData;
@@ -329,10 +317,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * What is written on the chunk's disk, told by who reads and writes that himself; others tell the {@link #directory}.
+         * Sets the identity stored on the chunk's disk, for applications that read and write it themselves. Others
+         * should set {@link #directory}.
          *
-         * @param ofDisk with the id that the chunk has.
-         * @return this.
+         * @param ofDisk the identity, including the chunk's id.
+         * @return this context.
          */
         public Context identity(final ChunkIdentity ofDisk) {
             identity = ofDisk;
@@ -340,10 +329,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Measures just before each keepalive; not told: measurements are handed over.
+         * Sets a probe that measures space just before each keepalive. Without one, the application submits the
+         * measurements.
          *
-         * @param measures quickly.
-         * @return this.
+         * @param measures the probe, which must return quickly.
+         * @return this context.
          */
         public Context probe(final ChunkProbe measures) {
             probe = measures;
@@ -351,10 +341,10 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Who is told of acks, capabilities and refusals.
+         * Sets the listener for acknowledgements, capabilities and refusals.
          *
-         * @param told called from {@link ChunkClient#poll()}.
-         * @return this.
+         * @param told the listener, which is called from {@link ChunkClient#poll()}.
+         * @return this context.
          */
         public Context listener(final ChunkListener told) {
             listener = told;

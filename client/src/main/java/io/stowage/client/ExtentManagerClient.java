@@ -20,12 +20,14 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of an extent manager: reserves and gives back space, keeps the versioned ledger, reports, and reconnects.
+ * The low-level client for an extent manager. It reserves and releases space, maintains the versioned ledger, sends
+ * space reports, and reconnects automatically. Most applications should use
+ * {@link io.stowage.client.keeper.ExtentKeeper}, which adds repair and cleanup on top of this class.
  *
- * <p>Drive it by calling {@link #poll()} in a duty cycle, or give it to an {@code AgentInvoker} or {@code AgentRunner}.
- * Requests return a positive correlation id, or a negative {@link OfferCode} when nothing was sent; they never block, throw
- * for back pressure, or allocate in the steady state. What came of them is told to the {@link ExtentListener} from
- * {@link #poll()}. Not thread-safe.
+ * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. A
+ * request returns a positive correlation id, or a negative {@link OfferCode} if nothing was sent. Requests never block,
+ * do not throw on back pressure, and do not allocate in the steady state. {@link #poll()} delivers their results to the
+ * {@link ExtentListener}. Not thread-safe.
  *
  * @see ExtentProtocol for what happens when replies are lost, sessions end or servers restart.
  */

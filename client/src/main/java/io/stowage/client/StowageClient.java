@@ -17,17 +17,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * One session with a server: offers frames, hands over frames that arrive, keeps the session open, and says when it is lost.
+ * A low-level session with a server. It sends and receives frames, keeps the session alive, and detects its loss.
  *
- * <p>It does not reconnect: {@link ExtentManagerClient}, {@link ChunkClient} and {@link OperatorClient} do. The caller drives
- * {@link #poll}; nothing blocks, allocates in the steady state, or throws for back pressure. Not thread-safe.
+ * <p>It does not reconnect; {@link ExtentManagerClient}, {@link ChunkClient} and {@link OperatorClient} do. The caller
+ * drives {@link #poll}. An open session never blocks, does not allocate in the steady state, and does not throw on back
+ * pressure. Not thread-safe.
  *
- * <p>With a cluster, the session outlives its leader. While there is none, {@link #offer} returns {@link OfferCode#NOT_CONNECTED} or
- * back pressure and the state stays {@link State#OPEN}; once another member leads, {@link #leaderMember} names it, and what was
- * offered before and not answered may or may not have arrived. The session is lost when no leader is found in time.
+ * <p>In a cluster, the session survives a failover. While there is no leader, {@link #offer} returns
+ * {@link OfferCode#NOT_CONNECTED} or back pressure, and the state stays {@link State#OPEN}. After the election,
+ * {@link #leaderMember} returns the new leader; frames that were offered earlier and not answered may or may not have
+ * arrived. The session is lost if no leader is found in time.
  */
 public final class StowageClient implements FrameSink, AutoCloseable {
-    /** Where a session stands. */
+    /** The state of a session. */
     public enum State {
         /** The session is open. */
         OPEN,
@@ -72,11 +74,11 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Opens a session and waits for it, with the idle strategy of the context.
+     * Opens a session and blocks until it is established. Waits with the idle strategy of the context.
      *
-     * @param context not concluded yet.
+     * @param context a context that has not been used before.
      * @return the session.
-     * @throws StowageException in one line what is wrong and what to do: refused, or no answer in time.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static StowageClient connect(final SessionContext context) {
         final AsyncConnect connect = asyncConnect(context);
@@ -97,10 +99,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Starts to open a session; the caller polls the result until it gives one.
+     * Starts opening a session without blocking.
      *
-     * @param context not concluded yet.
-     * @return a state machine.
+     * @param context a context that has not been used before.
+     * @return the connection attempt; poll it until it returns the session.
      */
     public static AsyncConnect asyncConnect(final SessionContext context) {
         final Deadline deadline = Deadline.after(context, context.connectTimeoutNs());
@@ -109,12 +111,12 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Offers a frame to the server; Aeron copies it.
+     * Offers a frame to the server. The frame is copied, so the buffer can be reused.
      *
-     * @param frame  with the frame.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @return positive if taken, else a code of {@link OfferCode}.
+     * @param frame the buffer that contains the frame.
+     * @param offset the offset of the message header, in bytes.
+     * @param length the length of the frame, in bytes.
+     * @return a positive value if the frame was accepted, otherwise an {@link OfferCode}.
      */
     @Override
     public long offer(final DirectBuffer frame, final int offset, final int length) {
@@ -139,10 +141,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * One step of the duty cycle: hands over frames, keeps the session open, notices its loss.
+     * Runs one step of the duty cycle: delivers received frames, keeps the session alive, and detects its loss.
      *
-     * @param frames takes what arrived, session messages excepted.
-     * @return how much was done; 0 for nothing.
+     * @param frames the handler for received frames, other than session messages.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll(final FrameHandler frames) {
         int work = context.pollAeron();
@@ -164,61 +166,41 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         return work;
     }
 
-    /**
-     * Where the session stands.
-     *
-     * @return its state.
-     */
+    /** {@return the state of the session} */
     public State state() {
         return state;
     }
 
-    /**
-     * Why the session was lost.
-     *
-     * @return one line; empty while it is open.
-     */
+    /** {@return one line that explains why the session was lost; empty while it is open} */
     public String lossText() {
         return lossText;
     }
 
-    /**
-     * Number of the session at the server.
-     *
-     * @return positive.
-     */
+    /** {@return the positive id that the server assigned to the session} */
     public long sessionId() {
         return transport.sessionId();
     }
 
     /**
-     * The member of the cluster that leads, as far as this client knows; another one may take over within a session.
+     * Returns the last known leader of the cluster, which can change during a session.
      *
-     * @return member id; -1: a standalone server.
+     * @return the member id, or -1 for a standalone server.
      */
     public int leaderMember() {
         return transport.leaderMember();
     }
 
-    /**
-     * Fills headers of the commands of this session.
-     *
-     * @return the identity, which knows the server's cluster by now.
-     */
+    /** {@return the identity that fills in the command headers of this session, including the server's cluster UUID} */
     public CommandIdentity identity() {
         return identity;
     }
 
-    /**
-     * The cluster of the server.
-     *
-     * @return its UUID.
-     */
+    /** {@return the UUID of the server's cluster} */
     public UUID clusterId() {
         return new UUID(identity.clusterHigh(), identity.clusterLow());
     }
 
-    /** Tells the server, as far as the channel takes it, and lets go of everything that is not shared. Idempotent. */
+    /** Notifies the server on a best-effort basis and releases all resources that are not shared. Idempotent. */
     @Override
     public void close() {
         if (state == State.CLOSED) {

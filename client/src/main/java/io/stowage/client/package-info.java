@@ -1,13 +1,17 @@
 /**
- * The clients of Stowage over Aeron. Begin with the one for what you write:
+ * The Java SDK of Stowage. Choose the entry point for what you are writing:
  *
  * <ul>
- *   <li>{@link ExtentManagerClient}, for a service that reserves space and keeps extents; it tells its {@link io.stowage.client.space.ExtentListener}
- *   <li>{@link ChunkClient}, for a storage daemon; it tells its {@link io.stowage.client.chunk.ChunkListener}
- *   <li>{@link io.stowage.client.blocking.BlockingOperator}, for tools and tests, whose calls wait for their answer; {@link OperatorClient}, whose calls do not
+ *   <li>{@link io.stowage.client.keeper.ExtentKeeper} for a service that stores extents. It allocates, reports, repairs
+ *       and cleans up; you provide the extent table and the data path. Start here.
+ *   <li>{@link ChunkClient} for a storage daemon.
+ *   <li>{@link io.stowage.client.blocking.BlockingOperator} for tools and tests that want synchronous calls, or
+ *       {@link OperatorClient} for non-blocking ones.
+ *   <li>{@link ExtentManagerClient}, the layer below the keeper, for an extent manager that schedules its own repairs
+ *       or must not allocate objects.
  * </ul>
  *
- * <p>Each takes a {@link SessionContext}, which says where the server is, who calls, and how long to wait:
+ * <p>Each takes a {@link SessionContext} with the server's address, the caller's identity and the timeouts:
  *
  * <pre>{@code
  * SessionContext session = new SessionContext()
@@ -15,16 +19,17 @@
  *         .embeddedDriver(true)
  *         .senderId(7)
  *         .incarnation(System.currentTimeMillis());
- * ExtentManagerClient client =
- *         ExtentManagerClient.connect(new ExtentManagerClient.Context().session(session).listener(listener));
- * while (running) {
- *     idleStrategy.idle(client.poll());
+ * try (ExtentKeeper keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, disks))) {
+ *     keeper.allocate(1, kind).thenAccept(extent -> System.out.println(extent.currentChunks()));
+ *     while (running) {
+ *         idleStrategy.idle(keeper.poll());
+ *     }
  * }
  * }</pre>
  *
- * <p>Everything here is driven by its caller's duty cycle, never blocks (save the {@code connect} methods, which say so),
- * and is not thread-safe. What the clients decide stands in {@code space} and {@code chunk}, which know neither Aeron nor a
- * clock.
+ * <p>The clients are driven by the caller's duty cycle and are not thread-safe. Only the {@code connect} methods and
+ * the {@code blocking} package block. The protocol logic is in the packages {@code space} and {@code chunk}, which
+ * depend on neither Aeron nor a clock.
  */
 @NullMarked
 package io.stowage.client;

@@ -19,11 +19,11 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An operator whose calls wait for their answer: for people, tools and tests. Between calls nothing polls, so that a pause
- * longer than the server's session timeout ends the session; the next call opens a new one by itself.
+ * A synchronous operator client for scripts, tools and tests. Nothing polls between calls, so a pause longer than the
+ * server's session timeout ends the session; the next call reconnects automatically.
  *
- * <p>Commands return how they ended; queries throw a {@link StowageException} when they were refused. All calls throw one when
- * no answer came in time. One thread at a time.
+ * <p>Commands return their outcome, including a refusal. Queries throw a {@link StowageException} if they are refused.
+ * All calls throw one on timeout. Use it from one thread at a time.
  */
 public final class BlockingOperator extends BlockingQueries implements AutoCloseable {
     private final BlockingCalls calls;
@@ -36,39 +36,35 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Connects.
+     * Connects and blocks until the session is open.
      *
-     * @param session   how to reach the server.
-     * @param timeoutNs for this and for every call, nanoseconds.
-     * @return connected.
-     * @throws StowageException in one line what is wrong and what to do.
+     * @param session the connection settings.
+     * @param timeoutNs the timeout for connecting and for each later call, in nanoseconds.
+     * @return the connected operator.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static BlockingOperator connect(final SessionContext session, final long timeoutNs) {
         return new BlockingOperator(new BlockingCalls(session, timeoutNs));
     }
 
-    /**
-     * The cluster of the server.
-     *
-     * @return its UUID.
-     */
+    /** {@return the UUID of the server's cluster} */
     public UUID clusterId() {
         return client.clusterId();
     }
 
     /**
-     * The member of the cluster that leads, as far as is known; {@link #poll()} hears of another one.
+     * Returns the last known leader of the cluster. {@link #poll()} picks up leader changes.
      *
-     * @return member id; -1: a standalone server.
+     * @return the member id, or -1 for a standalone server.
      */
     public int leaderMember() {
         return calls.leaderMember();
     }
 
     /**
-     * Keeps the session open between calls; call it every few seconds while nothing else is called.
+     * Keeps the session alive. Call it every few seconds while no other calls are made.
      *
-     * @return how much was done; 0 for nothing.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll() {
         return calls.poll();
@@ -80,14 +76,14 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Makes a node known.
+     * Registers a node.
      *
-     * @param ip    data IP.
-     * @param name  host name.
-     * @param zone  zone.
-     * @param rack  rack.
-     * @param brick chassis; empty: none.
-     * @return outcome and node id.
+     * @param ip the node's data IP address.
+     * @param name its host name.
+     * @param zone its zone.
+     * @param rack its rack.
+     * @param brick its chassis, or empty if it has none.
+     * @return the outcome and the node id.
      */
     public Created registerNode(
             final String ip, final String name, final String zone, final String rack, final String brick) {
@@ -101,14 +97,14 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Makes a chunk known.
+     * Registers a chunk.
      *
-     * @param ip               data IP of its node.
-     * @param port             of the chunk.
-     * @param pool             name; empty: the default one.
-     * @param rawCapacityBytes for the licence; 0: not known yet.
-     * @param capabilities     bits.
-     * @return outcome and chunk id.
+     * @param ip the data IP address of its node.
+     * @param port the chunk's port.
+     * @param pool the pool name, or empty for the default pool.
+     * @param rawCapacityBytes the raw capacity that counts against the licence, or 0 if not known yet.
+     * @param capabilities the capability bit mask.
+     * @return the outcome and the chunk id.
      */
     public Created registerChunk(
             final String ip, final int port, final String pool, final long rawCapacityBytes, final long capabilities) {
@@ -116,15 +112,15 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Makes a chunk known under the id that it had, where the state was started afresh.
+     * Registers a chunk under its previous id, after the server's state was started afresh.
      *
-     * @param had              id that extent managers know it by; 0: it is new.
-     * @param ip               data IP of its node.
-     * @param port             of the chunk.
-     * @param pool             name; empty: the default one.
-     * @param rawCapacityBytes for the licence; 0: not known yet.
-     * @param capabilities     bits.
-     * @return outcome and chunk id, which is another one where the one it had cannot be given.
+     * @param had the id by which extent managers know the chunk, or 0 for a new chunk.
+     * @param ip the data IP address of its node.
+     * @param port the chunk's port.
+     * @param pool the pool name, or empty for the default pool.
+     * @param rawCapacityBytes the raw capacity that counts against the licence, or 0 if not known yet.
+     * @param capabilities the capability bit mask.
+     * @return the outcome and the chunk id, which differs from {@code had} if that id cannot be assigned.
      */
     public Created registerChunk(
             final int had,
@@ -159,21 +155,22 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Changes what the cluster must agree on.
+     * Changes a cluster setting.
      *
-     * @param key   what.
-     * @param value in the unit of the key.
-     * @return outcome.
+     * @param key the setting.
+     * @param value the new value, in the setting's unit.
+     * @return the outcome.
      */
     public Outcome configure(final ConfigKey key, final long value) {
         return command(() -> client.configure(key, value));
     }
 
     /**
-     * Sends any command of {@link #client()} that has no reply of its own, and waits.
+     * Sends any command of {@link #client()} that has no reply type of its own, and waits for the outcome.
      *
-     * @param send gives the correlation id or a code; called again while the channel is full.
-     * @return outcome.
+     * @param send sends the command and returns its correlation id or an offer code; called again while the channel is
+     *     full.
+     * @return the outcome.
      */
     public Outcome command(final LongSupplier send) {
         calls.call(send);
@@ -181,7 +178,8 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * The client behind this, to send by {@link #command}: {@code operator.command(() -> operator.client().removeChunk(7))}.
+     * Returns the underlying client, for use with {@link #command}: {@code operator.command(() ->
+     * operator.client().removeChunk(7))}.
      *
      * @return the client; do not poll it.
      */
@@ -190,12 +188,12 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Sends any frame and waits for its reply frame.
+     * Sends any frame and waits for the reply frame.
      *
-     * @param frame  with the command; cluster, role and correlation id are filled in.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @return the reply frame, a copy.
+     * @param frame the buffer that contains the command; the cluster, role and correlation id are filled in.
+     * @param offset the offset of the message header, in bytes.
+     * @param length the length of the frame, in bytes.
+     * @return a copy of the reply frame.
      */
     public DirectBuffer call(final MutableDirectBuffer frame, final int offset, final int length) {
         calls.call(() -> client.offerCommand(frame, offset, length));
@@ -205,13 +203,13 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Asks for locations on behalf of an extent manager, where the server allows it.
+     * Reserves space on behalf of an extent manager, if the server permits that.
      *
-     * @param request     of at least one item.
-     * @param em          extent manager id.
-     * @param incarnation of the extent manager.
-     * @param version     space version.
-     * @return outcome and locations.
+     * @param request a request with at least one item.
+     * @param em the extent manager id.
+     * @param incarnation the extent manager's incarnation.
+     * @param version the space version.
+     * @return the outcome and the locations.
      */
     public Allocation reserve(final ReserveRequest request, final int em, final long incarnation, final long version) {
         final FrameReader reply = calls.call(() -> client.reserveForAllocation(request, em, incarnation, version));
@@ -225,15 +223,15 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Gives back locations on behalf of an extent manager, where the server allows it.
+     * Releases reserved space on behalf of an extent manager, if the server permits that.
      *
-     * @param em           extent manager id.
-     * @param incarnation  of the extent manager.
-     * @param version      space version that reserved them.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes of each.
-     * @param chunks       ids, one a segment.
-     * @return outcome.
+     * @param em the extent manager id.
+     * @param incarnation the extent manager's incarnation.
+     * @param version the space version under which the segments were reserved.
+     * @param spaceClass the space class; see {@link io.stowage.client.space.SpaceClass}.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks one chunk id for each segment.
+     * @return the outcome.
      */
     public Outcome free(
             final int em,
@@ -246,11 +244,11 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Makes an extent manager known, on its behalf, where the server allows it.
+     * Connects an extent manager on its behalf, if the server permits that.
      *
-     * @param em          id.
-     * @param incarnation of the extent manager.
-     * @return outcome, and the space version of its last report.
+     * @param em the extent manager id.
+     * @param incarnation the extent manager's incarnation.
+     * @return the outcome, and the space version of its last report.
      */
     public EmConnection connectEm(final int em, final long incarnation) {
         final FrameReader reply = calls.call(() -> client.connectEm(em, incarnation));

@@ -1,7 +1,9 @@
 /**
- * Calls that wait for their answer, for people, tools and tests: plain records in and out.
+ * Synchronous calls for scripts, tools and tests, with plain records as arguments and results. Start with
+ * {@link io.stowage.client.blocking.BlockingOperator}.
  *
- * <p>Built only on polling the clients of {@code io.stowage.client}; one thread at a time. Services use those directly.
+ * <p>These classes poll the non-blocking clients of {@code io.stowage.client}, which services should use directly. Use
+ * each instance from one thread at a time.
  */
 @NullMarked
 package io.stowage.client.blocking;

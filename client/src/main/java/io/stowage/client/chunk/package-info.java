@@ -1,7 +1,9 @@
 /**
- * The chunk's side of the protocol: registration, and keepalives whose fence is older than their measurement.
+ * The chunk's side of the protocol: registration, and keepalives that carry a space measurement with the fence taken
+ * before it.
  *
- * <p>Pure state machines: time comes in as a parameter and frames leave through a {@code FrameSink}. Not thread-safe.
+ * <p>These classes are pure state machines: time is a parameter and frames are sent through a {@code FrameSink}. Not
+ * thread-safe.
  */
 @NullMarked
 package io.stowage.client.chunk;

@@ -1,8 +1,8 @@
 /**
- * Frames: what leaves a client and what reaches it, without saying how it travels.
+ * Transport-independent types for the frames that a client sends and receives.
  *
- * <p>The protocols in {@code space} and {@code chunk} speak only to these types; the transport in {@code client} and the
- * simulator stand behind them. Nothing here blocks or keeps more than a few words of state.
+ * <p>The protocols in {@code space} and {@code chunk} depend only on these types, which the transports in
+ * {@code client} and the simulator implement. Nothing here blocks or holds more than a few fields of state.
  */
 @NullMarked
 package io.stowage.client.frame;

@@ -5,17 +5,17 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 
 /**
- * A disk with its daemon, as the server told last.
+ * A disk with its storage daemon, as last reported by the server.
  *
- * @param id         by which tables know it.
- * @param ip         at which its daemon serves data.
- * @param port       the same.
- * @param health     whether it keeps alive.
- * @param adminState whether it is to stay.
- * @param isolation  why it gets nothing new though it is alive.
+ * @param id the id by which extent tables refer to the chunk.
+ * @param ip the address at which the daemon serves data.
+ * @param port the port at which the daemon serves data.
+ * @param health whether the daemon sends keepalives and reports errors.
+ * @param adminState whether the chunk is in use, being removed or removed.
+ * @param isolation why the chunk receives no new segments although it is alive.
  */
 public record Chunk(int id, String ip, int port, Health health, AdminState adminState, Isolation isolation) {
-    /** {@return whether its daemon keeps alive} */
+    /** {@return whether its daemon is sending keepalives} */
     public boolean isAlive() {
         return health == Health.HEALTHY || health == Health.WARNING;
     }
@@ -25,7 +25,7 @@ public record Chunk(int id, String ip, int port, Health health, AdminState admin
         return health == Health.LOST || adminState == AdminState.REMOVED;
     }
 
-    /** {@return whether its segments are to move away} */
+    /** {@return whether it is being drained} */
     public boolean isLeaving() {
         return adminState == AdminState.REMOVING;
     }

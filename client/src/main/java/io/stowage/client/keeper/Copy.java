@@ -2,7 +2,10 @@ package io.stowage.client.keeper;
 
 import java.util.List;
 
-/** A segment to be made: rebuilt, renewed in its place, or moved. Space and slots are reserved for it. May be read from any thread. */
+/**
+ * A request to rebuild, refresh or move one segment. Space and slots are already reserved for it. May be read from any
+ * thread.
+ */
 public final class Copy {
     private final Extent extent;
     private final int index;
@@ -27,17 +30,23 @@ public final class Copy {
         return index;
     }
 
-    /** {@return what to read: one chunk for a replica, or for a shard that is only moved; else k, whose shards {@link Extent#indexOf} tells} */
+    /**
+     * {@return the chunks to read: one for a replica or for a shard that is only moved, otherwise k, whose shard
+     * indexes {@link Extent#indexOf} returns}
+     */
     public List<Chunk> sources() {
         return sources;
     }
 
-    /** {@return where to write; what it has of this extent is to be replaced} */
+    /** {@return the chunk to write to; replace any data that it has of this extent} */
     public Chunk destination() {
         return destination;
     }
 
-    /** {@return whether its slots have gone to others, because the server was not heard for long: a long copy should stop, and fail} */
+    /**
+     * {@return whether the copy has lost its slots because the server was unreachable for too long; a long-running copy
+     * should then stop and fail}
+     */
     public boolean isCancelled() {
         return isCancelled;
     }

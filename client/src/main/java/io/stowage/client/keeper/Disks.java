@@ -4,32 +4,37 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The application's way to its storage daemons. No call may block. Each future may complete on any thread, and has to complete or fail in the end: give your
- * requests a timeout. What fails is tried again.
+ * The application's interface to its storage daemons.
+ *
+ * <p>No method may block. A future may complete on any thread, and must eventually complete or fail, so give your
+ * requests a timeout. The keeper retries failed operations.
  */
 public interface Disks {
     /**
-     * Makes a segment at its destination, durably. Writes to the extent have to wait meanwhile ({@link ExtentKeeper#isCopying}), or reach the destination too.
+     * Durably writes a segment to its destination. Meanwhile, writes to the extent must either wait
+     * ({@link ExtentKeeper#isCopying}) or also reach the destination.
      *
-     * @param copy what, from where, to where.
-     * @return the generation that the new segment has. If the extent's is higher by then, it is copied again.
+     * @param copy the segment, its sources and its destination.
+     * @return the generation of the new segment. If the extent's generation is higher by then, the segment is copied
+     *     again.
      */
     CompletableFuture<Long> copy(Copy copy);
 
     /**
-     * Lists what a disk has of this extent manager. Fail if the daemon at that address is another chunk.
+     * Lists this extent manager's segments on a disk. Fail if the daemon at the chunk's address is a different chunk.
      *
-     * @param chunk to ask.
-     * @return all of its segments, also those from under other chunk ids; none of other extent managers.
+     * @param chunk the chunk to query.
+     * @return all segments of this extent manager on the disk, including those written under other chunk ids, and none
+     *     of other extent managers.
      */
     CompletableFuture<List<StoredSegment>> list(Chunk chunk);
 
     /**
-     * Deletes a segment that nobody needs. One that is not there is no failure.
+     * Deletes a segment that is no longer needed. A segment that does not exist is not an error.
      *
-     * @param chunk  on which it stands.
-     * @param extent id of its extent.
-     * @return when it is gone.
+     * @param chunk the chunk that stores the segment.
+     * @param extent the id of the segment's extent.
+     * @return a future that completes when the segment is deleted.
      */
     CompletableFuture<?> delete(Chunk chunk, long extent);
 }

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A row of the table.
+ * An entry of the {@link ExtentTable}.
  *
- * @param id         the application's own; never given twice.
- * @param kind       class, size and resiliency.
- * @param generation a number that each segment has at least on its disk, unless it is stale. The application raises it after writes. 0: nothing was written,
- *                   and the disks need not have the segments yet.
- * @param segments   in the order of the shards; each keeps its index when it moves.
+ * @param id chosen by the application and never reused.
+ * @param kind the space class, size and resiliency.
+ * @param generation the minimum generation of every segment that is not stale. The application increases it after
+ *     writes. 0 means that nothing was written, so the segments need not exist on the disks yet.
+ * @param segments the segments in shard order; a segment keeps its index when it moves.
  */
 public record Extent(long id, ExtentKind kind, long generation, List<Segment> segments) {
     /**

@@ -13,12 +13,16 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the extents of an application whole. It allocates and reports them, rebuilds what a lost chunk had, empties chunks that leave, reports what the extents survive, repairs poor spread, answers stop checks, takes part in
- * balance, renews stale segments, compares
- * the disks with the table, and deletes what nobody needs. The application keeps its {@link ExtentTable} and moves the bytes, by its {@link Disks}.
+ * Manages the extents of an application. Start here to write an extent manager.
  *
- * <p>Call {@link #poll()} some dozen times a second at least. Not thread-safe: use it from one thread, or under one lock together with the table. What goes wrong
- * and is tried again is told to the session's error handler.
+ * <p>The keeper allocates extents and reports their space, rebuilds the segments of lost chunks, refreshes stale
+ * segments, drains chunks that are being removed, repairs poor spread and takes part in balancing. It also reports
+ * which failures the extents survive, answers stop checks, reconciles the disks with the table, and deletes orphaned
+ * segments. The application provides the metadata store ({@link ExtentTable}) and the data path ({@link Disks}).
+ *
+ * <p>Call {@link #poll()} at least a few dozen times a second. Not thread-safe: use the keeper from one thread, or
+ * guard it and the table with the same lock. Failures that the keeper retries are reported to the session's error
+ * handler.
  */
 public final class ExtentKeeper implements AutoCloseable {
     private final Keeper keeper;
@@ -45,11 +49,11 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Connects, and waits until it knows the chunks.
+     * Connects and blocks until the list of chunks has been loaded.
      *
-     * @param context not used before.
+     * @param context a context that has not been used before.
      * @return a keeper that is ready.
-     * @throws StowageException in one line what is wrong and what to do.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static ExtentKeeper connect(final Context context) {
         final ExtentKeeper keeper = new ExtentKeeper(context, true);
@@ -69,10 +73,10 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Starts to connect, and goes on trying while it is polled.
+     * Starts connecting without blocking. The keeper retries as long as it is polled.
      *
-     * @param context not used before.
-     * @return a keeper that knows no chunks yet.
+     * @param context a context that has not been used before.
+     * @return a keeper that is not ready yet.
      * @throws StowageException if the context is not valid.
      */
     public static ExtentKeeper asyncConnect(final Context context) {
@@ -80,93 +84,99 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Does what is due. The table and the disks are called from here.
+     * Performs pending work, which includes calls to the {@link ExtentTable} and the {@link Disks}.
      *
-     * @return how much was done; 0 for nothing.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll() {
         return client.isClosed() ? 0 : client.poll() + keeper.poll(client.protocol(), clock.nanoTime());
     }
 
     /**
-     * Finds chunks for an extent, and saves it in the table. While the server is away, or refuses for a reason that passes by itself, it goes on asking; cancel the
-     * future to give up.
+     * Allocates chunks for an extent and saves it in the table. The keeper retries while the server is unreachable or
+     * refuses for a transient reason; cancel the future to give up.
      *
-     * @param id   of the extent. Where it is in the table already, or has been asked for, that one is the answer.
-     * @param kind class, size and resiliency.
-     * @return completed by {@link #poll()}, so do not block that thread on it. Fails with a {@link StowageException} where waiting does not help, and with the table's
-     *     exception if that cannot save.
+     * @param id the extent id. If that extent already exists or is being allocated, it is the result.
+     * @param kind the space class, size and resiliency.
+     * @return a future that {@link #poll()} completes, so do not block the polling thread on it. It fails with a
+     *     {@link StowageException} if retrying cannot help, or with the table's exception if the extent cannot be
+     *     saved.
      */
     public CompletableFuture<Extent> allocate(final long id, final ExtentKind kind) {
         return keeper.allocate(id, kind, clock.nanoTime());
     }
 
     /**
-     * Removes an extent from the table, and gives its space back. Its segments are deleted from the disks once {@link ExtentTable#wasDeleted} says so.
+     * Removes an extent from the table and releases its space. Its segments are deleted from the disks once
+     * {@link ExtentTable#wasDeleted} returns true for it.
      *
-     * @param id of the extent; one that is not there is no mistake.
-     * @throws IOException of the table; nothing has changed.
+     * @param id the extent id; an unknown id is not an error.
+     * @throws IOException if the table fails; nothing has changed.
      */
     public void delete(final long id) throws IOException {
         keeper.delete(client.protocol(), id, clock.nanoTime());
     }
 
     /**
-     * Tells that a segment has missed a write, or cannot be read. The table has it as stale when this returns; do not answer the write before. It is renewed in
-     * its place, or elsewhere if its chunk does not come back.
+     * Marks a segment as stale because it missed a write or cannot be read. The mark is in the table when this method
+     * returns; do not acknowledge the write before that. The segment is rebuilt in place, or on another chunk if its
+     * own does not come back.
      *
-     * @param id    of the extent.
-     * @param chunk id of the segment's chunk.
-     * @return false if the extent cannot spare it: it stays current, and the write has failed.
-     * @throws IOException of the table; nothing has changed.
+     * @param id the extent id.
+     * @param chunk the id of the segment's chunk.
+     * @return false if the extent cannot spare the segment: it stays current, and the write has failed.
+     * @throws IOException if the table fails; nothing has changed.
      */
     public boolean markStale(final long id, final int chunk) throws IOException {
         return keeper.markStale(id, chunk, clock.nanoTime());
     }
 
     /**
-     * Whether writes to an extent have to wait.
+     * Returns whether a segment of an extent is being copied, in which case writes to the extent must wait.
      *
-     * @param id of the extent.
-     * @return true from the call of {@link Disks#copy} until its result is in the table, or dropped.
+     * @param id the extent id.
+     * @return true from the call of {@link Disks#copy} until its result is saved in the table or discarded.
      */
     public boolean isCopying(final long id) {
         return keeper.isCopying(id);
     }
 
     /**
-     * Looks a chunk up. While the server is away, the answer is the last that it gave.
+     * Looks up a chunk. While the server is unreachable, the last known state is returned.
      *
-     * @param id of the chunk.
-     * @return its address and state; null if it is not known.
+     * @param id the chunk id.
+     * @return the chunk's address and state, or null if it is unknown.
      */
     public @Nullable Chunk chunk(final int id) {
         return keeper.chunk(id);
     }
 
-    /** {@return whether it has a session, and knows the chunks} */
+    /** {@return whether the keeper has a session and has loaded the list of chunks} */
     public boolean isReady() {
         return client.isReady() && keeper.knowsChunks();
     }
 
-    /** {@return whether the server has refused it for good, as when another process has taken its id: stop writing} */
+    /**
+     * {@return whether the server has refused this keeper permanently, for example because another process took over
+     * its id; if so, stop writing}
+     */
     public boolean isStopped() {
         return client.state() == ExtentState.STOPPED;
     }
 
-    /** {@return what it has still to do} */
+    /** {@return counts of outstanding work and unresolved problems} */
     public KeeperStatus status() {
         return keeper.status();
     }
 
-    /** Ends the session. Copies that still run are not stored; the next start makes them again. */
+    /** Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. */
     @Override
     public void close() {
         client.close();
         keeper.close();
     }
 
-    /** Everything that a keeper needs; fluent, serves one keeper. */
+    /** Configuration of an {@link ExtentKeeper}, with fluent setters. Use each context for one keeper only. */
     public static final class Context {
         private final SessionContext session;
         private final ExtentTable table;
@@ -178,11 +188,11 @@ public final class ExtentKeeper implements AutoCloseable {
         private int maxCopies = 16;
 
         /**
-         * The rest has defaults.
+         * Creates a context with defaults for all optional settings.
          *
-         * @param session how to reach the server, with sender id and incarnation of the extent manager.
-         * @param table   as the last run left it.
-         * @param disks   the way to the storage daemons.
+         * @param session the connection settings, including the extent manager's sender id and incarnation.
+         * @param table the extent table, as the previous run left it.
+         * @param disks access to the storage daemons.
          */
         public Context(final SessionContext session, final ExtentTable table, final Disks disks) {
             this.session = session;
@@ -191,10 +201,10 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Times and sizes of requests and reports.
+         * Sets the intervals, timeouts and size limits of requests and reports.
          *
-         * @param values default: those of {@link ExtentSettings}.
-         * @return this.
+         * @param values the settings; the defaults are those of {@link ExtentSettings}.
+         * @return this context.
          */
         public Context settings(final ExtentSettings values) {
             settings = values;
@@ -202,10 +212,10 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * How often each disk is compared with the table where nothing puts it in doubt.
+         * Sets how often each disk is reconciled with the table when no event calls for it sooner.
          *
-         * @param intervalNs default: ten minutes.
-         * @return this.
+         * @param intervalNs the interval in nanoseconds; ten minutes by default.
+         * @return this context.
          */
         public Context compareIntervalNs(final long intervalNs) {
             if (intervalNs <= 0) {
@@ -216,10 +226,12 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * How many calls of {@link Disks#copy} run at once, at most. What waits for its turn holds no slot, and lets writes pass.
+         * Sets the maximum number of concurrent {@link Disks#copy} calls. A queued copy holds no slot and does not
+         * block writes.
          *
-         * @param copies default: 16. Fewer where each holds a whole segment in memory; more where daemons copy among themselves, and the cluster is large.
-         * @return this.
+         * @param copies the limit; 16 by default. Lower it if each copy holds a whole segment in memory. Raise it in a
+         *     large cluster whose daemons copy directly to each other.
+         * @return this context.
          */
         public Context maxCopies(final int copies) {
             if (copies < 1) {
@@ -231,10 +243,11 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Whether it moves segments from full chunks to empty ones when the server asks. Chunks that leave are emptied, and poor spread is repaired, either way.
+         * Sets whether the keeper moves segments from full chunks to empty ones when the server asks. Drains and spread
+         * repair run regardless.
          *
-         * @param takesPart default: true.
-         * @return this.
+         * @param takesPart true by default.
+         * @return this context.
          */
         public Context balance(final boolean takesPart) {
             balances = takesPart;
@@ -242,10 +255,11 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Who wants to follow the chunks. Repairs need no listener.
+         * Sets an optional listener for chunk changes. Repairs do not depend on it.
          *
-         * @param listener hears of every chunk at the start, and then of each that is new, has restarted, or has another state or address.
-         * @return this.
+         * @param listener called for every chunk at startup, then for each chunk that is new, has restarted, or has
+         *     changed its state or address.
+         * @return this context.
          */
         public Context chunkListener(final Consumer<Chunk> listener) {
             chunkListener = listener;

@@ -5,54 +5,60 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's table: which chunks hold which extent. It is the only truth about that, so it has to survive a restart. Only the keeper adds and removes
- * extents and changes their segments; the application changes their generations. Calls come from the keeper's own methods.
+ * The application's metadata store, which maps each extent to its chunks. It is the only record of these locations, so
+ * it must survive a restart.
+ *
+ * <p>Only the keeper adds and removes extents and changes their segments; the application updates their generations.
+ * The keeper calls the table only from within its own methods.
  */
 public interface ExtentTable {
-    /** {@return all extents; asked at the start} */
+    /** {@return all extents; called at startup} */
     Collection<Extent> extents();
 
     /**
-     * The extents with a segment on a chunk; asked when the chunk changes its state, once a plan while balance takes from it, and for each comparison with its disk.
+     * Returns the extents that have a segment on a chunk. Called when the chunk changes state, once per balance plan
+     * that moves data off it, and each time its disk is reconciled. The default implementation scans {@link #extents};
+     * override it with an index for a large table.
      *
-     * @param chunk id.
-     * @return unless overridden, what a walk over {@link #extents} finds. A large table wants an index.
+     * @param chunk the chunk id.
+     * @return the extents with a segment on that chunk.
      */
     default Collection<Extent> extentsOn(final int chunk) {
         return extents().stream().filter(extent -> extent.indexOf(chunk) >= 0).toList();
     }
 
     /**
-     * Looks an extent up.
+     * Looks up an extent.
      *
-     * @param id of the extent.
-     * @return it as it is now; null: there is none.
+     * @param id the extent id.
+     * @return the current state of the extent, or null if it does not exist.
      */
     @Nullable
     Extent extent(long id);
 
     /**
-     * Stores a new or changed extent, durably.
+     * Durably stores a new or changed extent.
      *
-     * @param extent in the place of the one with its id.
-     * @throws IOException if the table stays as it was.
+     * @param extent the extent, which replaces any with the same id.
+     * @throws IOException if it was not stored; the table must be unchanged.
      */
     void save(Extent extent) throws IOException;
 
     /**
-     * Drops an extent, durably.
+     * Durably removes an extent.
      *
-     * @param id of the extent.
-     * @throws IOException if the table stays as it was.
+     * @param id the extent id.
+     * @throws IOException if it was not removed; the table must be unchanged.
      */
     void remove(long id) throws IOException;
 
     /**
-     * Whether an extent that is not in the table was deleted. Only then are its segments deleted from disks. Say so only of what you remember: a table that
-     * was lost or restored from a backup lacks extents too.
+     * Returns whether an extent that is not in the table is known to have been deleted. The keeper deletes its segments
+     * from the disks only in that case. Return true only if you have a record of the deletion: extents are also missing
+     * from a table that was lost or restored from a backup.
      *
-     * @param id of the extent.
-     * @return false in doubt.
+     * @param id the extent id.
+     * @return true if the extent was deleted; false if in doubt.
      */
     boolean wasDeleted(long id);
 }

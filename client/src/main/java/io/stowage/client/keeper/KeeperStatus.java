@@ -1,13 +1,14 @@
 package io.stowage.client.keeper;
 
 /**
- * What a keeper has still to do, and what it cannot put right. {@code stowage health} tells of the stale, the lost and the unknown.
+ * A keeper's outstanding work and unresolved problems. {@code stowage health} reports the stale, lost and unknown
+ * segments.
  *
- * @param repairs   extents for which a copy runs or waits for its turn.
- * @param stale     segments that have missed a write or are gone from their disks, and are not yet renewed.
- * @param leftovers segments that nobody needs, and are not yet deleted.
- * @param lost      segments that are gone from their disks, and of whose extents too little is left to rebuild them.
- * @param unknown   segments on disks for which the table cannot account. They stay.
+ * @param repairs extents with a running or queued copy.
+ * @param stale segments that missed a write or are missing from their disks, and have not been rebuilt yet.
+ * @param leftovers segments that are no longer needed and have not been deleted yet.
+ * @param lost segments that are missing from their disks and cannot be rebuilt, because too few others remain.
+ * @param unknown segments on the disks that the table cannot account for. They are not deleted.
  */
 public record KeeperStatus(long repairs, long stale, long leftovers, long lost, long unknown) {
     /** Tables and disks agree, as far as is known. */

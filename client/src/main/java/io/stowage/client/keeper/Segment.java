@@ -1,9 +1,9 @@
 package io.stowage.client.keeper;
 
 /**
- * A replica or shard, as the table has it.
+ * A replica or shard, as recorded in the {@link ExtentTable}.
  *
- * @param chunk   id of the chunk on which it stands.
- * @param isStale it has missed a write, or is gone from its disk: neither read nor write it.
+ * @param chunk the id of the chunk that stores it.
+ * @param isStale whether it missed a write or is missing from its disk; if so, do not read or write it.
  */
 public record Segment(int chunk, boolean isStale) {}

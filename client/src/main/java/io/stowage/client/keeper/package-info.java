@@ -1,8 +1,10 @@
 /**
- * An extent manager but for its table and its bytes: {@link io.stowage.client.keeper.ExtentKeeper} allocates, counts, repairs and cleans up.
+ * The high-level API for extent managers: {@link io.stowage.client.keeper.ExtentKeeper} allocates, reports, repairs and
+ * cleans up extents.
  *
- * <p>The application brings an {@link io.stowage.client.keeper.ExtentTable} and {@link io.stowage.client.keeper.Disks}. Unlike the classes below it, this package
- * allocates objects.
+ * <p>The application implements {@link io.stowage.client.keeper.ExtentTable} for the metadata and
+ * {@link io.stowage.client.keeper.Disks} for the data path. Unlike the lower-level clients, this package allocates
+ * objects.
  */
 @NullMarked
 package io.stowage.client.keeper;

@@ -1,8 +1,8 @@
 /**
- * The extent manager's side of space accounting: its versioned ledger, its requests in flight and its reports.
+ * The extent manager's side of space accounting: the versioned ledger, requests in flight, and space reports.
  *
- * <p>Pure state machines: time comes in as a parameter and frames leave through a {@code FrameSink}, so that the SDK over
- * Aeron and the simulator in virtual time run the very same code. Not thread-safe.
+ * <p>These classes are pure state machines: time is a parameter and frames are sent through a {@code FrameSink}, so the
+ * SDK and the simulator run the same code. Not thread-safe.
  */
 @NullMarked
 package io.stowage.client.space;
