@@ -29,7 +29,7 @@ class SecurityPageTest {
                 .map(found -> found.group(1))
                 .toList());
         assertThat(missing).isNotEmpty();
-        for (final String module : List.of("client", "server", "tools")) {
+        for (final String module : List.of("client", "server", "server/console", "tools")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "test", "java"))) {
                 for (final Path file : files.filter(Files::isRegularFile).toList()) {
                     final String name = file.getFileName().toString().replace(".java", "");

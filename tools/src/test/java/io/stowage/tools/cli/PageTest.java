@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PageTest {
-    private record Row(int id, String state) {}
+    /** Public, because {@link Json} reads it from another package. */
+    public record Row(int id, String state) {}
 
     private static Listing<Row> listing(final Row... rows) {
         return new Listing<>(
