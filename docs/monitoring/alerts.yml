@@ -154,7 +154,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Extent manager {{ $labels.em }} has been silent for {{ $value | humanizeDuration }}"
+          summary: "Extent manager {{ $labels.em }} has been unresponsive for {{ $value | humanizeDuration }}"
           action: "Run: stowage em list"
       - alert: StowageReservationsNotReported
         expr: max by (em) (stowage_em_oldest_reservation_seconds) > 3600

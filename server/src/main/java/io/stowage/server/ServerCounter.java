@@ -31,7 +31,7 @@ public enum ServerCounter {
             "dropped",
             Metric.Type.COUNTER,
             "stowage_frames_dropped",
-            "frames dropped because nobody could be answered"),
+            "frames dropped because no reply could be sent"),
 
     /** Sessions that are open now, those of chunks in datagrams too. */
     SESSIONS_OPEN(
@@ -39,7 +39,7 @@ public enum ServerCounter {
             "sessions open",
             Metric.Type.GAUGE,
             "stowage_sessions",
-            "sessions that are open now, those of chunks in datagrams too"),
+            "open sessions, including the datagram sessions of chunks"),
 
     /** Handshakes that were refused. */
     SESSIONS_REFUSED(
@@ -47,7 +47,7 @@ public enum ServerCounter {
             "sessions refused",
             Metric.Type.COUNTER,
             "stowage_handshakes_refused",
-            "handshakes that were refused, at any door"),
+            "refused handshakes, on all listeners"),
 
     /** Of these, for a secret that is wrong or missing. */
     SECRETS_REFUSED(
@@ -55,7 +55,7 @@ public enum ServerCounter {
             "secrets refused",
             Metric.Type.COUNTER,
             "stowage_secrets_refused",
-            "of these, for a secret that is wrong or missing: `stowage health` tells whose"),
+            "handshakes refused for a wrong or missing secret; `stowage health` lists the clients"),
 
     /** Sessions that were closed because their client took its replies too slowly. */
     SESSIONS_CLOSED_SLOW(
@@ -93,7 +93,7 @@ public enum ServerCounter {
             "1 while commands are refused because the disk is nearly full"),
 
     /** Errors that the error log counted. */
-    ERRORS(1013, "errors", Metric.Type.COUNTER, "stowage_errors", "errors; the error log tells which"),
+    ERRORS(1013, "errors", Metric.Type.COUNTER, "stowage_errors", "errors; see the error log for details"),
 
     /** Most requests that one turn of the loop took. */
     BATCH_LARGEST(
@@ -101,7 +101,7 @@ public enum ServerCounter {
             "batch largest",
             Metric.Type.GAUGE,
             "stowage_batch_largest_requests",
-            "most requests that one turn of the loop took"),
+            "most requests handled in one duty cycle"),
 
     /** Turns that took as much as a turn may take, so that more was probably waiting. */
     TURNS_FULL(
@@ -109,7 +109,7 @@ public enum ServerCounter {
             "turns full",
             Metric.Type.COUNTER,
             "stowage_turns_full",
-            "turns that took as much as a turn may take: more was probably waiting"),
+            "duty cycles that reached their work limit: more was probably waiting"),
 
     /** Time spent on writing batches, nanoseconds. */
     JOURNAL_TIME(
@@ -117,7 +117,7 @@ public enum ServerCounter {
             "journal time ns",
             Metric.Type.COUNTER,
             "stowage_journal_seconds",
-            "time spent on taking batches in and writing them into the journal"),
+            "time spent receiving batches and writing them to the journal"),
 
     /** Longest time that writing one batch took, nanoseconds. */
     JOURNAL_TIME_LONGEST(
@@ -125,7 +125,7 @@ public enum ServerCounter {
             "journal time longest ns",
             Metric.Type.GAUGE,
             "stowage_journal_longest_seconds",
-            "longest time that taking one batch in and writing it took"),
+            "longest time to receive and write one batch"),
 
     /** Time spent on applying batches and handing their replies over, nanoseconds. */
     APPLY_TIME(
@@ -141,7 +141,7 @@ public enum ServerCounter {
             "apply time longest ns",
             Metric.Type.GAUGE,
             "stowage_apply_longest_seconds",
-            "longest time that applying one batch took"),
+            "longest time to apply one batch"),
 
     /** Bytes of replies that wait for slow clients now. */
     REPLIES_WAITING(
@@ -173,7 +173,7 @@ public enum ServerCounter {
             "datagrams dropped",
             Metric.Type.COUNTER,
             "stowage_datagrams_dropped",
-            "datagrams that were malformed, late, not proved, or too many");
+            "datagrams that were malformed, late, unauthenticated or over the rate limit");
 
     private final int typeId;
     private final String label;

@@ -59,7 +59,7 @@ class ConsolePicturesTest {
     void shouldPictureForTheManual() throws IOException {
         final Stage stage = site();
         work(stage, 55);
-        browser().awaitText("h1", "All well");
+        browser().awaitText("h1", "Healthy");
         browser().awaitText(".tiles", "Nothing");
         browser().awaitText(".tiles", "Any 2 nodes or");
         browser()
@@ -97,7 +97,7 @@ class ConsolePicturesTest {
                 "items",
                 List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 3, "extents", 400)));
         browser().click("#search");
-        browser().awaitText("#refusals", "Why not");
+        browser().awaitText("#refusals", "Reason");
         saveTroubled("b");
 
         final Stage stuck = site();
@@ -129,7 +129,7 @@ class ConsolePicturesTest {
                 "text",
                 "/srv/disk3 is not mounted");
         IntStream.rangeClosed(101, 104).forEach(broken::silence);
-        browser().awaitText(".map", "4 silent");
+        browser().awaitText(".map", "4 unresponsive");
         browser().awaitText(".verdict", "DISK_GONE");
         saveTroubled("d");
         browser().click(".rack.lost .name");
@@ -203,7 +203,7 @@ class ConsolePicturesTest {
         final Stage stage = site();
         work(stage, 55);
         IntStream.rangeClosed(61, 80).forEach(stage::silence);
-        browser().awaitText(".map", "20 silent");
+        browser().awaitText(".map", "20 unresponsive");
         IntStream.rangeClosed(61, 80).forEach(chunk -> stage.tell("declareLost", "chunk", chunk));
         browser().awaitText(".tile:last-child .big", "left");
     }

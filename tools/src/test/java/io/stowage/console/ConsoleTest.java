@@ -107,7 +107,7 @@ class ConsoleTest {
                         "Content-Security-Policy: default-src 'none'; script-src 'self';",
                         "X-Content-Type-Options: nosniff")
                 .contains(
-                        "<h1 id=\"verdict\">3 things need you</h1>",
+                        "<h1 id=\"verdict\">2 problems need attention</h1>",
                         "4 chunks lost: 1,200 segments not rebuilt yet",
                         "has fewer copies")
                 .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
@@ -223,7 +223,9 @@ class ConsoleTest {
         try {
             page.open(stage.url());
             assertThat(page.text(".map")).isEmpty();
-            assertThat(page.text(".verdict")).contains("3 things need you").isEqualToIgnoringWhitespace(live);
+            assertThat(page.text(".verdict"))
+                    .contains("2 problems need attention", "SEGMENT_MISSING")
+                    .isEqualToIgnoringWhitespace(live);
         } finally {
             page.devTools("Emulation.setScriptExecutionDisabled", Map.of("value", false));
         }
@@ -238,8 +240,9 @@ class ConsoleTest {
         assertThat(page.text(".tiles"))
                 .contains(
                         "To rebuild: 1,200 segments",
-                        "not known before an extent manager begins",
+                        "not known until an extent manager starts rebuilding",
                         "TiB usable",
+                        "at 3 replicas",
                         "Not known: no current report from extent manager 7");
 
         choose(page, "Copy: stowage recover status");
@@ -308,6 +311,23 @@ class ConsoleTest {
     }
 
     @Test
+    void shouldNotBreakWordsInTheNarrowRackCardsOfALargeCluster() {
+        final String linesOfWord = """
+                document.getElementById('zones').classList.add('dense');
+                document.querySelectorAll('canvas').forEach(canvas => canvas.style.width = '5px');
+                const card = document.querySelector('.rack.planned');
+                const text = [...card.querySelector('.trouble').childNodes].find(node => node.data.includes('maintenance'));
+                const word = new Range();
+                word.setStart(text, text.data.indexOf('maintenance'));
+                word.setEnd(text, text.length);
+                return [word.getClientRects().length, word.getBoundingClientRect().right <= card.getBoundingClientRect().right].join()""";
+
+        assertThat(page(1_280, false).run(linesOfWord).asString())
+                .as("lines, inside the card")
+                .isEqualTo("1,true");
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void shouldFollowTheClusterAndSayWhenTheServerDoesNotAnswer() {
         final Browser page = page(1_280, false);
@@ -315,7 +335,8 @@ class ConsoleTest {
         stage.tell("removeChunk", "chunk", 1);
         page.awaitText(".tiles", "1 chunk on n1");
         stage.set("EM_SESSION_TIMEOUT_MS", 1_000);
-        page.awaitText(".tiles", "Nothing of a silent extent manager is rebuilt");
+        page.awaitText(".tiles", "The data of an unresponsive extent manager is not rebuilt");
+        assertThat(page.text(".finding:has(.grave)")).contains("EM_SILENT", "SEGMENT_MISSING", "REMOVAL_STUCK");
         assertThat(page.text(".grave")).contains("stowage em remove 7", "gives up data");
         assertThat(page.run("return document.querySelectorAll('.grave button').length")
                         .asInt())
@@ -326,7 +347,7 @@ class ConsoleTest {
         page.awaitText("h1", "No answer from the server");
         assertThat(page.text("main"))
                 .containsPattern("The figures below are \\d.* old")
-                .contains("It last said", "4 lost");
+                .contains("Last status", "4 lost");
         assertThat(page.run("return document.title").asString()).startsWith("No answer");
     }
 

@@ -57,7 +57,7 @@ class AddSecretsTest {
             assertThatThrownBy(() -> connectWithoutASecret(own)).isInstanceOf(StowageException.class);
             assertThat(run("health"))
                     .contains(
-                            "WARN SECRET_REFUSED: 1 client locked out for want of the right secret\n",
+                            "WARN SECRET_REFUSED: 1 client refused for a wrong or missing secret\n",
                             "    service manager 0: wrong secret, refused 1 time\n");
             assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
                             .complaint(ExitCode.FAILED))

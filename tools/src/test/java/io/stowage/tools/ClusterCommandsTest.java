@@ -64,7 +64,7 @@ class ClusterCommandsTest {
         assertThat(server.run("health", "detail").text()).contains("    chunk 2 (n2:10201)\n");
         assertThat(server.run("health", "--check").status()).isEqualTo(ExitCode.FAILED);
         assertThat(server.run("status").text())
-                .contains("health    warn;", "          CHUNK_ISOLATED: 1 chunk isolated: it gets nothing new\n");
+                .contains("health    warn;", "          CHUNK_ISOLATED: 1 chunk isolated: it receives no new data\n");
     }
 
     @Test
@@ -78,8 +78,9 @@ class ClusterCommandsTest {
         assertThat(headroom.get("losableRacks").intValue()).isEqualTo(2);
         assertThat(headroom.get("losableZones").intValue()).isZero();
         assertThat(server.run("status").text())
-                .contains("rebuild   nothing is stored yet\n", "          new data may still take 2.8 TiB\n")
-                .containsIgnoringWhitespaces("changed lately (no fault: balance, spread repair and new capabilities");
+                .contains("rebuild   nothing is stored yet\n", "          2.8 TiB raw for new data\n")
+                .containsIgnoringWhitespaces(
+                        "changed recently (not a fault: balance, spread repair and new capabilities");
 
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
@@ -88,8 +89,8 @@ class ClusterCommandsTest {
         assertThat(server.run("status").text())
                 .contains(
                         "health    ok\n",
-                        "rebuild   if a chunk is lost, it can be rebuilt only on a further node: extents\n",
-                        "\n          have up to 3 segments, and each needs a node of its own\n");
+                        "rebuild   if a chunk is lost, it can be rebuilt only on an additional node:\n",
+                        "\n          extents have up to 3 segments, and each needs a node of its own\n");
         final JsonNode loss =
                 server.run("status", "--json").json().get("headroom").get(0);
         assertThat(loss.get("widest").intValue()).isEqualTo(3);
@@ -108,7 +109,7 @@ class ClusterCommandsTest {
 
         // then
         assertThat(server.run("status").text())
-                .containsIgnoringWhitespaces("; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
+                .containsIgnoringWhitespaces("; nothing is reserved for rebuilds (REBUILD_HEADROOM is NONE)");
     }
 
     @Test
@@ -168,7 +169,7 @@ class ClusterCommandsTest {
         final String warning = "warning: the pool takes no new data on its CAPACITY tier once this chunk is gone: ";
         assertThat(server.run("chunk", "remove", "3").err())
                 .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\n")
-                .contains("lack room for", "\nstowage: Remove chunk 3");
+                .contains("lack free space for", "\nstowage: Remove chunk 3");
         final Cli.Result removed = server.run("chunk", "remove", "3", "--yes", "--json");
         assertThat(removed.status()).isZero();
         assertThat(removed.err()).startsWith(warning);

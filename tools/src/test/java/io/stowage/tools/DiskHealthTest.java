@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class DiskHealthTest {
     private static final Path SCENARIO = Path.of("..", "docs", "scenarios", "poor-disks.jsonl");
-    private static final String FAILING = "nvme3n1 on gamma: spare 4 %, replace it; 1.2 TiB lie there";
+    private static final String FAILING = "nvme3n1 on gamma: spare 4 %, replace it; 1.2 TiB stored there";
 
     @TempDir
     private Path directory;
@@ -26,9 +26,9 @@ class DiskHealthTest {
                     .contains(
                             FAILING,
                             "stowage chunk replace 3",
-                            "on beta: slow, a read takes 2.6 ms and 0.26 ms on its like; nothing lies there; score 10",
+                            "on beta: slow, a read takes 2.6 ms and 0.26 ms on comparable disks; nothing stored there; score 10",
                             "on delta: the link has 1 Gb/s of 25 Gb/s",
-                            "on epsilon: worn out, 104 % of its endurance used; nothing lies there; it gets its full share");
+                            "on epsilon: worn out, 104 % of its endurance used; nothing stored there; its score is not lowered");
             assertThat(server.run("node", "show", "gamma").text()).contains(FAILING, "stowage chunk replace 3");
             assertThat(server.run("chunk", "show", "1").text())
                     .contains("nvme3n1 on alpha: a read takes 0.26 ms, wear 3 %, 38 C, link 25 Gb/s")

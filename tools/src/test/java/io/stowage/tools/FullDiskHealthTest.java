@@ -70,7 +70,10 @@ class FullDiskHealthTest {
         shrink(context.journal());
         try (StandaloneServer server = StandaloneServer.launch(context)) {
             assertTold(
-                    server.adminUrl(), "localhost:" + port, "all commands are refused", "room      none is given out");
+                    server.adminUrl(),
+                    "localhost:" + port,
+                    "all commands are refused",
+                    "free      no space is granted");
         }
     }
 
@@ -95,7 +98,7 @@ class FullDiskHealthTest {
                     member.adminUrl(),
                     "cluster:" + members,
                     "member 0 is about to stop",
-                    "room      is given out only while");
+                    "free      space is granted only until");
         }
     }
 
@@ -118,7 +121,7 @@ class FullDiskHealthTest {
                 .contains(
                         "SERVER_DISK_FULL",
                         effect + ": the disk of " + disk.root().resolve("data"),
-                        "make room")
+                        "free space on that disk")
                 // The server may have looked while the disk was being filled: any figure up to the limit is right.
                 .containsPattern("has (2[01][0-9]|22[0-4])(\\.[0-9])? MiB free, 224(\\.0)? MiB are needed");
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address)

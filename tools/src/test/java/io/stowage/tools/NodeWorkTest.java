@@ -50,7 +50,7 @@ class NodeWorkTest {
                 .contains("nothing was done", "extents of 3 segments, and would be left with 2 nodes", "--force");
         addChunk(4, 3, 100);
         assertThat(server.run("chunk", "remove", "3", "--wait", "--yes").complaint(ExitCode.FAILED))
-                .contains("lack room for", "Each of its 3 nodes must hold a segment of every extent");
+                .contains("lack free space for", "Each of its 3 nodes must hold a segment of every extent");
         assertThat(chunks("adminState")).containsOnly("IN_USE");
         addChunk(5, 3, 1024);
 
@@ -105,9 +105,9 @@ class NodeWorkTest {
         do {
             waiting = server.run("node", "replace", "n3", "--yes", "--force", "--no-wait");
             assertThat(waiting.status()).as(waiting.err()).isZero();
-        } while (!waiting.out().contains("21 (600 segments, silent for"));
+        } while (!waiting.out().contains("21 (600 segments, unresponsive for"));
 
-        assertThat(waiting.err()).contains("extent manager 21 is silent", "stowage em remove 21");
+        assertThat(waiting.err()).contains("extent manager 21 is unresponsive", "stowage em remove 21");
         assertThat(chunks("health")).containsExactly("HEALTHY", "HEALTHY", "LOST", "HEALTHY");
 
         holds(600, 1, 2, 4);

@@ -58,7 +58,7 @@ class ReadingCommandsTest {
     void shouldShowOnePageOfTheLiveViewWithoutAScreen() {
         assertThat(server.run("top").text().lines().map(String::strip))
                 .anyMatch(line -> line.startsWith("health    OK"))
-                .contains("chunks    3: 3 in service, 0 silent, 0 lost, 0 isolated")
+                .contains("chunks    3: 3 in service, 0 unresponsive, 0 lost, 0 isolated")
                 .anyMatch(line -> line.startsWith("n1"))
                 .anyMatch(line -> line.startsWith("3  n3:10201"));
         assertThat(server.run("top", "--once", "--json").json().get("worstChunks"))

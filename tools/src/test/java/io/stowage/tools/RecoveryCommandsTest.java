@@ -49,7 +49,7 @@ class RecoveryCommandsTest {
         assertThat(recovery.get("running").intValue()).isEqualTo(1);
         assertThat(recovery.get("slotsHeld").intValue()).isEqualTo(2);
         assertThat(server.run("recover", "status").text())
-                .contains("missing   1 segment: 1 of extents that may lose no other one", "running   1 reposition");
+                .contains("missing   1 segment: 1 of extents with no redundancy left", "running   1 reposition");
 
         final JsonNode slots = server.run("em", "slots", "--json").json().get(0);
         assertThat(slots.get("em").intValue()).isEqualTo(7);

@@ -91,7 +91,8 @@ class RestoreTest {
     /** Extent manager 8 has never reported, as that of 'stowage alloc': nobody waits for it. */
     private static void requireToldUntilAllHaveSpoken(final TestServer server) {
         assertThat(health(server))
-                .contains("WARN STATE_RESTORED", "1 extent manager has not reported and 3 chunks were not heard")
+                .contains(
+                        "WARN STATE_RESTORED", "1 extent manager has not reported and 3 chunks have sent no keepalive")
                 .contains("extent manager 7", "chunk 2 (n2:10201)")
                 .doesNotContain("extent manager 8");
 
@@ -104,7 +105,7 @@ class RestoreTest {
         script(server, """
                 {"command":"reportSpace","em":7,"incarnation":1,"version":3,"rows":[]}
                 """);
-        assertThat(health(server)).contains("since then 3 chunks were not heard");
+        assertThat(health(server)).contains("since then 3 chunks have sent no keepalive");
 
         for (int chunk = 1; chunk <= 3; chunk++) {
             script(server, """

@@ -165,9 +165,9 @@ class ReturningMembersTest {
         assertThat(finding.get("concerns").findValues("id"))
                 .map(JsonNode::asInt)
                 .containsExactly(1, 2);
-        assertThat(finding.get("hint").asString()).startsWith("start what is down");
+        assertThat(finding.get("hint").asString()).startsWith("start the members that are down");
         final String summary = finding.get("summary").asString();
-        assertThat(summary).startsWith("2 members of 3 not heard of; no majority is left; member 0 knows no leader");
+        assertThat(summary).startsWith("2 members of 3 unresponsive; no majority is left; member 0 knows no leader");
         assertThat(Instant.parse(summary.replaceAll(".* since (\\S+).*", "$1"))).isBetween(before, Instant.now());
     }
 
@@ -178,7 +178,7 @@ class ReturningMembersTest {
 
         final JsonNode finding = finding();
 
-        assertThat(finding.get("summary").asString()).isEqualTo("3 members of 3 not heard of; no majority is left");
+        assertThat(finding.get("summary").asString()).isEqualTo("3 members of 3 unresponsive; no majority is left");
     }
 
     @Test

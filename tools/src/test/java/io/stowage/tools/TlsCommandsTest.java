@@ -113,7 +113,7 @@ class TlsCommandsTest {
 
     @Test
     void shouldWarnBeforeTheCertificateEnds() throws IOException {
-        assertThat(asAda("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate ends in ");
+        assertThat(asAda("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate expires in ");
         assertThat(metrics())
                 .contains("stowage_finding{code=\"CERTIFICATE_ENDS\",level=\"warn\"} 1.0")
                 .containsPattern("\nstowage_tls_certificate_expiry_timestamp_seconds [1-9]");

@@ -92,13 +92,13 @@ class TransferLeaderTest {
                         + " leader takes 2; start the others first");
         assertThat(leader()).isEqualTo(second);
         assertThat(page(first, "/"))
-                .contains("seen by member " + first + ", which follows", "1 member of 3 not heard of", "No chunks yet");
+                .contains("seen by member " + first + ", a follower", "1 member of 3 unresponsive", "No chunks yet");
         assertThat(page(second, "/metrics")).contains("\nstowage_handshakes_refused_total 0.0\n");
 
         // when, then: the follower is left alone
         members.get(second).close();
         await(() -> page(first, "/").contains("This member is cut off"), "the console does not say it");
-        assertThat(page(first, "/")).contains("2 members of 3 not heard of").doesNotContain("No chunks yet");
+        assertThat(page(first, "/")).contains("2 members of 3 unresponsive").doesNotContain("No chunks yet");
     }
 
     private String page(final int member, final String path) {

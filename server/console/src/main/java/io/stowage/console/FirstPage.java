@@ -29,7 +29,7 @@ final class FirstPage {
             <section class="verdict card %s" aria-labelledby="verdict">
             <div class="headline"><span class="sign" aria-hidden="true"></span><div><h1 id="verdict">%s</h1><p>%s</p></div></div>
             %s</section>
-            <noscript><p class="dim">Reload for a newer verdict. Room, moves and the map need scripts.</p></noscript>
+            <noscript><p class="dim">Reload to update. Free space, data movement and the map need JavaScript.</p></noscript>
             </main>
             </div>
             """.formatted(
@@ -52,7 +52,7 @@ final class FirstPage {
             <article class="finding %s">
             <h2><span class="tag">%s</span> <span>%s</span></h2>
             <dl>%s
-            <dt>Effect</dt><dd>%s <span class="code">%s</span></dd>
+            <dt>Effect</dt><dd>%s <span class="code">%s</span>%s</dd>
             <dt>What to do</dt><dd class="hint">%s</dd></dl>
             </article>
             """.formatted(
@@ -62,6 +62,10 @@ final class FirstPage {
                         places.isEmpty() ? "" : "<dt>Where</dt><dd><ul class=\"places\">" + places + "</ul></dd>",
                         text(item.effect()),
                         item.code(),
+                        each(
+                                item.consequences(),
+                                other -> "<p>" + text(other.reason()) + " <span class=\"code\">" + other.code()
+                                        + "</span></p>"),
                         each(
                                 item.hint(),
                                 part -> part.isCommand()

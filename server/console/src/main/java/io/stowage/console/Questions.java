@@ -72,8 +72,8 @@ final class Questions {
     private static String words(final Request request, final String name) {
         final String words = request.parameter(name);
         if (words.length() > MAX_WORDS_LENGTH) {
-            throw new ToolException(
-                    "what to " + name + " has more than " + MAX_WORDS_LENGTH + " characters; ask by 'stowage plan'");
+            throw new ToolException("what to " + name + " has more than " + MAX_WORDS_LENGTH
+                    + " characters; use 'stowage plan' instead");
         }
         return words;
     }
@@ -88,7 +88,7 @@ final class Questions {
         final Object explained =
                 refusals == null || !position.matches("\\d{1,18}") ? null : refusals.explain(Long.parseLong(position));
         if (explained == null) {
-            throw new ToolException("that is not among the last refusals any more; look for them again");
+            throw new ToolException("that is no longer among the latest refusals; search again");
         }
         return explained;
     }

@@ -49,14 +49,14 @@ final class Survey implements Supplier<Overview> {
             final String why = members.name() + " waits for " + obstacle;
             final Diagnosis diagnosis = members.withoutLeader(why);
             final boolean isCutOff = diagnosis.findings().getFirst().code() == HealthCode.MEMBER_SILENT;
-            return unknown(diagnosis, isCutOff ? "This member is cut off" : "This member does not serve", why);
+            return unknown(diagnosis, isCutOff ? "This member is cut off" : "This member is unavailable", why);
         }
         final long startNs = System.nanoTime();
         try {
             return view.read(state -> known(new Glance(state, answers), startNs));
         } catch (final StowageException e) {
             final String why = obstacle.isEmpty() ? String.valueOf(e.getMessage()) : "the server waits for " + obstacle;
-            return unknown(Silence.ofAll(List.of(), Set.of(), "", why), "This server does not serve", why);
+            return unknown(Silence.ofAll(List.of(), Set.of(), "", why), "This server is unavailable", why);
         }
     }
 
@@ -68,7 +68,7 @@ final class Survey implements Supplier<Overview> {
                 + (counts.zones() > 1 ? " and " + Text.count(counts.zones(), "zone") : "")
                 + (members == null
                         ? ""
-                        : "; seen by " + members.name() + (view.isLeading() ? ", which leads" : ", which follows"));
+                        : "; seen by " + members.name() + (view.isLeading() ? ", the leader" : ", a follower"));
         final Map<String, @Nullable Object> cluster = Json.object(
                 "id", counts.clusterId(),
                 "time", counts.timeMs(),
@@ -87,7 +87,7 @@ final class Survey implements Supplier<Overview> {
 
     private Overview unknown(final Diagnosis diagnosis, final String title, final String why) {
         final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE)
-                .headed(title, why + ". Until then it cannot tell how the cluster is.");
+                .headed(title, why + ". Until then, the cluster's health is not known here.");
         return overview(
                 verdict,
                 members == null ? "" : members.name(),

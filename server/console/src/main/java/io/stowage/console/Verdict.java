@@ -7,6 +7,7 @@ import io.stowage.server.health.Finding;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.Problem;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,7 +36,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
     private static final int MAX_PLACES = 6;
 
     /**
-     * A finding.
+     * A finding, with those that it causes.
      *
      * @param places whom it concerns: the first few.
      * @param more   how many places are left out.
@@ -50,30 +51,37 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
             List<Part> hint,
             List<ConcernedPlace> places,
             int more,
-            List<Integer> chunks) {}
+            List<Integer> chunks,
+            List<Consequence> consequences) {}
+
+    /** A finding that the item causes. */
+    public record Consequence(HealthCode code, String reason) {}
 
     /** A piece of a hint: words, or a command to copy. */
     public record Part(String text, boolean isCommand) {}
 
     static Verdict of(final Diagnosis diagnosis, final Fleet fleet) {
-        final List<Item> items = diagnosis.findings().stream()
-                .map(finding -> item(finding, fleet))
+        final List<Item> items = diagnosis.problems().stream()
+                .map(problem -> item(problem, fleet))
                 .toList();
         final long urgent =
                 items.stream().filter(item -> !item.tone().equals(PLANNED_TONE)).count();
         if (items.isEmpty()) {
-            return new Verdict("ok", "All well", "Every chunk is healthy and in use, and there is room.", items);
+            return new Verdict("ok", "Healthy", "Every chunk is healthy and in use, and there is free space.", items);
         }
         if (urgent == 0) {
             return new Verdict(
-                    PLANNED_TONE, "Planned work is under way", "The cluster serves, and nothing else is wrong.", items);
+                    PLANNED_TONE,
+                    "Planned work is under way",
+                    "The cluster is available, and nothing else is wrong.",
+                    items);
         }
         return new Verdict(
                 diagnosis.level().toString(),
-                Text.count(urgent, "thing") + (urgent == 1 ? " needs you" : " need you"),
+                Text.count(urgent, "problem") + (urgent == 1 ? " needs" : " need") + " attention",
                 diagnosis.level() == Level.ERROR
-                        ? "Requests are refused now or will be soon, or data is at stake."
-                        : "The cluster serves, with less protection or room than it should have.",
+                        ? "Requests are refused now or will be soon, or data is at risk."
+                        : "The cluster is available, but with reduced protection or little free space.",
                 items);
     }
 
@@ -81,7 +89,11 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
         return new Verdict(tone, otherTitle, capital(otherLead), items);
     }
 
-    private static Item item(final Finding finding, final Fleet fleet) {
+    private static Item item(final Problem problem, final Fleet fleet) {
+        final Finding finding = problem.cause();
+        final List<Concern> concerns = Stream.concat(Stream.of(finding), problem.consequences().stream())
+                .flatMap(each -> each.concerns().stream())
+                .toList();
         final boolean isError = finding.level() == Level.ERROR;
         final boolean isPlanned = !isError && PLANNED.contains(finding.code());
         final List<ConcernedPlace> places = ConcernedPlace.of(finding.concerns(), fleet);
@@ -94,7 +106,10 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 parts(finding),
                 places.stream().limit(MAX_PLACES).toList(),
                 Math.max(0, places.size() - MAX_PLACES),
-                ConcernedPlace.chunksOf(finding.concerns(), fleet));
+                ConcernedPlace.chunksOf(concerns, fleet),
+                problem.consequences().stream()
+                        .map(each -> new Consequence(each.code(), capital(each.summary())))
+                        .toList());
     }
 
     /** A name may look like a command, as that of a pool in {@code pool 'stowage em remove 1' needs}: names are found first, and stay words. */

@@ -5,9 +5,9 @@ import {count} from './parts.js';
 export const MARKS = [
   {kind: 'lost', word: 'lost', applies: chunk => chunk.state.includes('LOST')},
   {kind: 'planned', word: 'in maintenance', applies: chunk => chunk.state.includes('MAINTENANCE')},
-  {kind: 'silent', word: 'silent', applies: chunk => /DISCONNECTED|INITIALIZING/.test(chunk.state)},
+  {kind: 'silent', word: 'unresponsive', applies: chunk => /DISCONNECTED|INITIALIZING/.test(chunk.state)},
   {kind: 'leaving', word: 'being removed', applies: chunk => chunk.state.includes('REMOVING')},
-  {kind: 'amiss', word: 'amiss', applies: chunk => chunk.state !== 'HEALTHY' || chunk.findings.length > 0},
+  {kind: 'amiss', word: 'degraded', applies: chunk => chunk.state !== 'HEALTHY' || chunk.findings.length > 0},
 ];
 
 const NATURAL = new Intl.Collator('en', {numeric: true});

@@ -33,8 +33,7 @@ function shownVerdict() {
   return {
     tone: 'error',
     title: 'No answer from the server',
-    lead: html`What you see is ${since(lastMs)} old, and may no longer be true. It last said: “${said}”. See that the server at ${location.host} runs and that you reach it;
-      on its machine, ${command('stowage health')} tells more. This page goes on trying.`,
+    lead: html`What you see is ${since(lastMs)} old, and may no longer be true. Last status: “${said}”. Check that the server at ${location.host} is running and reachable; for details, run ${command('stowage health')} on its machine. This page keeps retrying.`,
     items: last?.verdict.items ?? [],
   };
 }
@@ -56,7 +55,7 @@ function page(shown) {
     </main>
     ${last ? html`
       <footer>
-        <p>This page only reads. Run its commands on the server's machine, after ${command(`export STOWAGE_DIR=${quoted(last.directory)}`)}</p>
+        <p>This page is read-only. Run its commands on the server's machine, after ${command(`export STOWAGE_DIR=${quoted(last.directory)}`)}</p>
         <p>Stowage ${last.version}${known ? ` · cluster ${known.cluster.id}` : ''} · <a href="console/health.json">health.json</a> ·
           <a href="console/status.json">status.json</a> · <a href="metrics">metrics</a></p>
       </footer>` : nothing}

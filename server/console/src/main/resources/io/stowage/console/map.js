@@ -184,15 +184,15 @@ function found(fleet) {
   const all = [fleet.chunksById.get(Number(text)) ?? [], named.sort((one, other) => one.name.length - other.name.length)].flat();
   return html`<ul class="places">
     ${all.slice(0, MAX_FOUND).map(each => html`<li><a href=${each.link}>${each.kind} ${each.name}</a></li>`)}
-    ${all.length > MAX_FOUND ? html`<li>and ${count(all.length - MAX_FOUND)} more</li>` : all.length ? nothing : html`<li>Nothing is called so.</li>`}</ul>`;
+    ${all.length > MAX_FOUND ? html`<li>and ${count(all.length - MAX_FOUND)} more</li>` : all.length ? nothing : html`<li>No matches.</li>`}</ul>`;
 }
 
 function legend(fleet) {
   const glyph = kind => html`<svg class="glyph ${kind}" viewBox="0 0 1 1" aria-hidden="true">
     <path d=${GLYPHS[kind].map(([a, b, c, d]) => `M${a} ${b}L${c} ${d}`).join('')}/></svg>`;
   return html`<ul class="legend">
-    <li>A line is a node, a cell a chunk</li>
-    ${mode === 'full' ? html`<li>empty<span class="swatch scale"></span>full</li>` : html`<li><span class="swatch"></span>${fleet.mark ? 'well' : 'all are well'}</li>`}
+    <li>Each row is a node, each cell a chunk</li>
+    ${mode === 'full' ? html`<li>empty<span class="swatch scale"></span>full</li>` : html`<li><span class="swatch"></span>${fleet.mark ? 'healthy' : 'all healthy'}</li>`}
     ${[...fleet.marks].map(([mark, chunks]) => html`<li>${glyph(mark.kind)}${count(chunks)} ${mark.word}</li>`)}</ul>`;
 }
 
@@ -204,8 +204,8 @@ export function map(fleet) {
   return html`
     <section class="card map" aria-labelledby="map">
       <div class="head">
-        <h2 id="map">Where it stands</h2>
-        <div class="choices" role="group" aria-label="What the map shows">${choice('full', 'how full')}${choice('wrong', 'what is wrong')}</div>
+        <h2 id="map">Cluster map</h2>
+        <div class="choices" role="group" aria-label="What the map shows">${choice('full', 'usage')}${choice('wrong', 'problems')}</div>
         <input type="search" aria-label="Find a rack, node or chunk" placeholder="Find a rack, node or chunk" @input=${event => { sought = event.target.value; changed(); }}>
       </div>
       <div id="found" role="status">${found(fleet)}</div>

@@ -23,7 +23,7 @@ function find(fleet) {
 
 const ancestors = each => (each.parent ? [...ancestors(each.parent), each.parent] : []);
 
-const stateOf = each => (each.kind === 'chunk' ? each.state.toLowerCase().replaceAll(' ', ', ').replace('subhealth', 'isolated') : troubleOf(each) || 'well');
+const stateOf = each => (each.kind === 'chunk' ? each.state.toLowerCase().replaceAll(' ', ', ').replace('subhealth', 'isolated') : troubleOf(each) || 'healthy');
 
 const holds = each => each.capacity > 0 && !(each.kind === 'chunk' && each.mark?.kind === 'lost');
 
@@ -47,14 +47,14 @@ function facts(each, nowMs) {
   const findings = new Set((each.chunks ?? [each]).flatMap(chunk => chunk.findings));
   return [
     ['State', capital(stateOf(each))],
-    ['Named by', [...findings].map(finding => html`<div>${finding.reason}</div>`)],
-    ['Holds', holds(each) && `${bytes(each.allocated)} of ${bytes(each.capacity)}, ${percent(shareOf(each), 1)}`],
+    ['Findings', [...findings].map(finding => html`<div>${finding.reason}</div>`)],
+    ['Used', holds(each) && `${bytes(each.allocated)} of ${bytes(each.capacity)}, ${percent(shareOf(each), 1)}`],
     ['Performance', each.fast && `${bytes(each.fastAllocated)} of ${bytes(each.fast)}`],
     ['Chunks', each.chunks && count(each.chunks.length)],
     ['Address', each.ip ?? (each.port && `${each.parent.ip}, port ${each.port}`)],
     ['Brick', each.brick],
     ['Pool', each.pool],
-    ['Heard', each.kind === 'chunk' && (each.heardMs ? `${duration(nowMs - each.heardMs)} ago` : 'never')],
+    ['Last seen', each.kind === 'chunk' && (each.heardMs ? `${duration(nowMs - each.heardMs)} ago` : 'never')],
     ['More', each.id && command(`stowage ${each.kind} show ${each.id}`)],
   ].filter(([, value]) => value && value.length !== 0);
 }
@@ -84,7 +84,7 @@ export function place(fleet, nowMs) {
       ${isAsked() ? html`
         <div class="sheet">
           <div class="head">
-            <h2 id="place-name" tabindex="-1">${each ? `${capital(each.kind)} ${each.name}` : 'Not there any more'}</h2>
+            <h2 id="place-name" tabindex="-1">${each ? `${capital(each.kind)} ${each.name}` : 'Not found'}</h2>
             <button type="button" @click=${close}>Close</button>
           </div>
           ${each?.parent ? html`<p class="dim">In ${ancestors(each).map((above, i) => html`${i ? ' › ' : ''}<a href=${above.link}>${above.kind} ${above.name}</a>`)}</p>` : nothing}

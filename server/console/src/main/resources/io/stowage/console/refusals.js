@@ -12,7 +12,7 @@ let explained = null;
 async function question(parameters, waits) {
   const wait = words => { state = {waits: words}; changed(); };
   wait(waits);
-  state = await ask(parameters, () => wait('The server answers another question first …'));
+  state = await ask(parameters, () => wait('Waiting for another query to finish …'));
   return state.answer ?? null;
 }
 
@@ -26,7 +26,7 @@ async function explain({position}) {
 async function search() {
   if (!state.waits) {
     found = explained = null;
-    found = await question({ask: 'refusals'}, 'Going through the journal …');
+    found = await question({ask: 'refusals'}, 'Searching the journal …');
     changed();
     if (found?.refusals.length) {
       await explain(found.refusals[0]);
@@ -45,8 +45,8 @@ const way = ({text, command: line}) => html`<li>${unbroken(capital(text))}${line
 function explanation({position, message, items: [item]}) {
   return html`<dl>
     ${item ? html`<dt>Asked for</dt><dd>${unbroken(item.words)}</dd>` : nothing}
-    <dt>Why not</dt><dd>${(item?.missing ?? [message]).map(line => html`<p>${unbroken(capital(line))}</p>`)}</dd>
-    ${item?.waysOut.length ? html`<dt>Ways out</dt><dd><ul class="notes">${item.waysOut.map(way)}</ul></dd>` : nothing}
+    <dt>Reason</dt><dd>${(item?.missing ?? [message]).map(line => html`<p>${unbroken(capital(line))}</p>`)}</dd>
+    ${item?.waysOut.length ? html`<dt>Possible fixes</dt><dd><ul class="notes">${item.waysOut.map(way)}</ul></dd>` : nothing}
     <dt>In full</dt><dd>${command(`stowage explain --position ${position}${item?.item > 1 ? ` --item ${item.item}` : ''}`)}</dd></dl>`;
 }
 

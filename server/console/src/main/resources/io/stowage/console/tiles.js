@@ -8,13 +8,13 @@ const tile = (id, title, body) => html`<section class="card tile" aria-labelledb
 
 function ofPools(pools, body) {
   if (!pools.length) {
-    return html`<p class="dim">No chunk has told its size yet.</p>`;
+    return html`<p class="dim">No chunk has reported its capacity yet.</p>`;
   }
   return pools.map(pool => html`<div class="part">${pools.length > 1 ? html`<h3>Pool ${pool.name}, ${pool.tier.toLowerCase()}</h3>` : nothing}${body(pool)}</div>`);
 }
 
-const room = ({newBytes, fill, room}) => html`
-  <p class="big">${newBytes ? html`${bytes(newBytes)} <small>with all replicas</small>` : 'Nothing'}</p>
+const room = ({userData, fill, room}) => html`
+  <p class="big">${unbroken(capital(userData.amount))} <small>${userData.redundancy}</small></p>
   ${bar([['used', fill.usedBytes]], fill.usableBytes)}${words(room)}`;
 
 const survives = ({survives: brief, survival}) => survival && html`
@@ -37,11 +37,11 @@ function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
 
 export const tiles = ({pools, atRisk, moves}, findings) => html`
   <div class="tiles">
-    ${tile('room', 'New data may take', ofPools(pools, room))}
+    ${tile('room', 'Free space', ofPools(pools, room))}
     ${tile('survives', 'Failures survived at once', ofPools(pools, survives))}
     ${tile('loss', 'Free space to rebuild', html`
       ${ofPools(pools, loss)}
-      ${findings.some(({code}) => code === 'EM_SILENT') ? html`<p class="failed">Nothing of a silent extent manager is rebuilt, whatever the room.</p>` : nothing}
-      ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents that may lose no other one: one more failure may lose data.</p>` : nothing}`)}
-    ${tile('moves', 'On the move', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain, spread repair or balance has work.</p>`)}
+      ${findings.some(({code}) => code === 'EM_SILENT') ? html`<p class="failed">The data of an unresponsive extent manager is not rebuilt, even with free space.</p>` : nothing}
+      ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents with no redundancy left: one more failure may lose data.</p>` : nothing}`)}
+    ${tile('moves', 'Data movement', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain, spread repair or balance is pending.</p>`)}
   </div>`;

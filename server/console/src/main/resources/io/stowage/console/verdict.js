@@ -4,13 +4,15 @@ import {command, count, unbroken} from './parts.js';
 
 const place = ({name, link, detail}) => html`<li>${link ? html`<a href=${link}>${name}</a>` : name}${detail ? `: ${detail}` : ''}</li>`;
 
+const consequence = ({reason, code}) => html`<p>${unbroken(reason)} <span class="code">${code}</span></p>`;
+
 const finding = item => html`
   <article class="finding ${item.tone}">
     <h2><span class="tag">${item.label}</span> <span>${unbroken(item.reason)}</span></h2>
     <dl>
       ${item.places.length ? html`
         <dt>Where</dt><dd><ul class="places">${item.places.map(place)}${item.more ? html`<li>and ${count(item.more)} more</li>` : nothing}</ul></dd>` : nothing}
-      <dt>Effect</dt><dd>${item.effect} <span class="code">${item.code}</span></dd>
+      <dt>Effect</dt><dd>${item.effect} <span class="code">${item.code}</span>${item.consequences.map(consequence)}</dd>
       <dt>What to do</dt><dd class="hint">${item.hint.map(part => (part.isCommand ? command(part.text) : part.text))}</dd>
     </dl>
   </article>`;

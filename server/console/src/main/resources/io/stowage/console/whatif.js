@@ -18,7 +18,7 @@ async function submit(event) {
   const asked = [...new FormData(form())].map(([name, words]) => [name, words.trim()]).filter(([, words]) => words);
   const wait = waits => { state = {waits}; changed(); };
   wait('Trying it on a copy of the cluster …');
-  state = {asked, ...(await ask([['ask', 'plan'], ...asked], () => wait('The server answers another question first …')))};
+  state = {asked, ...(await ask([['ask', 'plan'], ...asked], () => wait('Waiting for another query to finish …')))};
   changed();
 }
 
@@ -39,8 +39,8 @@ const stand = (when, figures, whole) => html`
     <span class="when">${when}</span>
     ${figures ? html`<div>
       ${bar([['used', figures.usedBytes], ['free', figures.newBytes], ['rest', Math.max(0, figures.capacityBytes - figures.usedBytes - figures.newBytes)]], whole)}
-      <p class="dim">${percent(figures.usedBytes / figures.capacityBytes)} of ${bytes(figures.capacityBytes)}; new data may take ${bytes(figures.newBytes)}; ${losable(figures)}</p>
-    </div>` : html`<p class="failed">There is no afterwards: it does not fit, or data is lost.</p>`}
+      <p class="dim">${percent(figures.usedBytes / figures.capacityBytes)} of ${bytes(figures.capacityBytes)}; ${bytes(figures.newBytes)} raw free for new data; ${losable(figures)}</p>
+    </div>` : html`<p class="failed">No result: the data does not fit, or is lost.</p>`}
   </div>`;
 
 /** From today's fill up to where new data is refused. */
@@ -69,7 +69,7 @@ function outcome({asked, answer: {whatIf, understood}}) {
     <p class="outcome ${isSafe ? 'ok' : 'error'}">${unbroken(whatIf.verdict)}</p>
     <ul class="notes dim">${[...whatIf.changes, ...understood.notes].map(each => html`<li>${capital(each)}</li>`)}</ul>
     ${whatIf.pools.map(each => pool(each, whatIf.pools.length > 1))}
-    <ul class="legend">${key('used', 'data')}${key('free', 'new data may take')}${key('', 'reserve, or out of use')}</ul>
+    <ul class="legend">${key('used', 'data')}${key('free', 'free for new data')}${key('', 'reserve, or out of use')}</ul>
     <p class="dim">The plan assumes that copies are spread as evenly as possible over nodes, racks and zones.</p>
     <p class="dim">In full: ${command(`stowage plan ${options}`)}</p>`;
 }

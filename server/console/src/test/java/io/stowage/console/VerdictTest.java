@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictTest {
     @Test
     void shouldCountWhatNeedsSomebody() {
-        assertThat(verdict().title()).isEqualTo("All well");
+        assertThat(verdict().title()).isEqualTo("Healthy");
         assertThat(verdict(HealthCode.CHUNK_REMOVING).title()).isEqualTo("Planned work is under way");
         assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title())
-                .isEqualTo("1 thing needs you");
+                .isEqualTo("1 problem needs attention");
         assertThat(verdict(HealthCode.DATA_LOST, HealthCode.CHUNK_LOST))
                 .extracting(Verdict::tone, Verdict::title)
-                .containsExactly("error", "2 things need you");
+                .containsExactly("error", "2 problems need attention");
     }
 
     @Test

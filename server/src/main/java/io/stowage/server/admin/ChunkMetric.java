@@ -8,10 +8,9 @@ public enum ChunkMetric {
     /** Capacity. */
     CAPACITY("capacity_bytes", "valid capacity", "tier"),
     /** Failed capacity. */
-    FAILED("failed_bytes", "failed capacity, which is no part of the valid one", "tier"),
+    FAILED("failed_bytes", "failed capacity, not included in the valid capacity", "tier"),
     /** Allocated space. */
-    ALLOCATED(
-            "allocated_bytes", "what is taken of the capacity, by the terms of docs/concepts/space.md", "tier", "term"),
+    ALLOCATED("allocated_bytes", "allocated capacity, by the terms in docs/concepts/space.md", "tier", "term"),
     /** Nominal size of thin data. */
     THIN_NOMINAL("thin_nominal_bytes", "full size of all thin segments", "tier"),
     /** Segments. */
@@ -21,21 +20,21 @@ public enum ChunkMetric {
     /** Slots. */
     SLOTS("slots_taken", "slots that repositions hold"),
     /** Reads. */
-    READS("reads_per_second", "reads, as chunks tell them"),
+    READS("reads_per_second", "reads, as reported by chunks"),
     /** Writes. */
-    WRITES("writes_per_second", "writes, as chunks tell them"),
+    WRITES("writes_per_second", "writes, as reported by chunks"),
     /** Bytes read. */
-    READ_BYTES("read_bytes_per_second", "bytes read, as chunks tell them"),
+    READ_BYTES("read_bytes_per_second", "bytes read, as reported by chunks"),
     /** Bytes written. */
-    WRITTEN_BYTES("written_bytes_per_second", "bytes written, as chunks tell them"),
+    WRITTEN_BYTES("written_bytes_per_second", "bytes written, as reported by chunks"),
     /** Health. */
     HEALTH("health", "chunks in each state of health", "health"),
     /** Isolation. */
-    ISOLATED("isolated", "chunks that get nothing new, for maintenance or a poor network"),
+    ISOLATED("isolated", "chunks excluded from placement by maintenance or a degraded network"),
     /** Poor disks and links. */
-    AILING("ailing", "chunks with a poor disk or link"),
+    AILING("ailing", "chunks with a degraded disk or link"),
     /** Health scores. */
-    SCORE_LOST("health_score_lost", "100 less the health score: 0 is well, and at 100 a chunk is emptied"),
+    SCORE_LOST("health_score_lost", "100 minus the health score: 0 is healthy, and at 100 a chunk is emptied"),
     /** Removal. */
     REMOVING("removing", "chunks that are being emptied");
 

@@ -106,7 +106,7 @@ final class HostMetrics {
             page.addAll(read);
         } catch (final StowageException e) {
             reader.forgetPools();
-            LOGGER.warn("the metrics lack the cluster's figures this time: {}", e.getMessage());
+            LOGGER.warn("cluster metrics are missing from this scrape: {}", e.getMessage());
         }
     }
 }

@@ -11,15 +11,13 @@ public final class Metrics {
     static final Metric INFO = host(
             Metric.Type.GAUGE,
             "stowage_build",
-            "always 1; labels tell the version and the cluster",
+            "always 1; labels give the version and the cluster",
             "version",
             "cluster");
-    static final Metric READY =
-            host(Metric.Type.GAUGE, "stowage_ready", "1 while the host serves, else 0: /readyz says what it waits for");
-    static final Metric LEADS = host(
-            Metric.Type.GAUGE,
-            "stowage_leader",
-            "1 where the host answers clients: a leader, or a server that stands alone");
+    static final Metric READY = host(
+            Metric.Type.GAUGE, "stowage_ready", "1 while the server is ready, otherwise 0; /readyz gives the reason");
+    static final Metric LEADS =
+            host(Metric.Type.GAUGE, "stowage_leader", "1 on a leader or a standalone server, otherwise 0");
 
     static final Metric OVERFLOWS = host(
             Metric.Type.COUNTER,
@@ -29,17 +27,17 @@ public final class Metrics {
     static final Metric TLS_CONNECTIONS = host(
             Metric.Type.GAUGE,
             "stowage_tls_connections",
-            "connections over [TLS](../operating/tls.md) that are open; 0 without that door");
+            "open [TLS](../operating/tls.md) connections; 0 without a TLS listener");
 
     static final Metric TLS_REFUSED = host(
             Metric.Type.COUNTER,
             "stowage_tls_refused",
-            "connections that found no place, or whose handshake of TLS failed: the log has the reason");
+            "connections refused at the connection limit or after a failed TLS handshake: the log has the reason");
 
     static final Metric TLS_EXPIRY = host(
             Metric.Type.GAUGE,
             "stowage_tls_certificate_expiry_timestamp_seconds",
-            "when this host's certificate ends, in seconds since 1970; 0 without that door");
+            "expiry of this server's certificate, in seconds since 1970; 0 without a TLS listener");
 
     /** Latency. */
     public static final Metric BATCH_TIME = host(
@@ -48,22 +46,25 @@ public final class Metrics {
             "how long batches took to be journaled, applied and answered; in a cluster each command is one");
 
     static final Metric FINDING =
-            cluster("stowage_finding", "1 while `stowage health` finds this, else 0", "code", "level");
+            cluster("stowage_finding", "1 while `stowage health` reports this finding, otherwise 0", "code", "level");
     static final Metric NODES = cluster("stowage_nodes", "nodes that are known");
     static final Metric POOR_NODES =
-            cluster("stowage_nodes_poor", "nodes with a poor network that are too many to be isolated");
+            cluster("stowage_nodes_poor", "nodes with a degraded network, when there are too many to isolate");
     static final Metric CUT_OFF_NODES =
-            cluster("stowage_nodes_behind_uplinks", "nodes of racks that are hardly reached from outside");
+            cluster("stowage_nodes_behind_uplinks", "nodes in racks with a degraded uplink");
     static final Metric ELIGIBLE = cluster("stowage_chunks_eligible", "chunks that are ready for new segments");
-    static final Metric LEVEL = cluster("stowage_rules_level", "level of the rules in force");
+    static final Metric LEVEL = cluster("stowage_rules_level", "active feature level");
     static final Metric REPORTS_OWED =
             cluster("stowage_reports_owed", "extent managers that must report before anything is placed again");
     static final Metric POOL_NEW =
-            cluster("stowage_pool_new_bytes", "what new data may still take of a pool", "pool", "tier");
+            cluster("stowage_pool_new_bytes", "raw free space available to new data", "pool", "tier");
     static final Metric POOL_KEPT =
-            cluster("stowage_pool_kept_bytes", "room that is kept for a rebuild", "pool", "tier");
+            cluster("stowage_pool_kept_bytes", "free space reserved as rebuild headroom", "pool", "tier");
     static final Metric POOL_STRANDED = cluster(
-            "stowage_pool_stranded_bytes", "free room that extents over several nodes cannot use", "pool", "tier");
+            "stowage_pool_stranded_bytes",
+            "free space that is unusable because other nodes lack matching space",
+            "pool",
+            "tier");
     static final Metric POOL_LOSABLE = cluster(
             "stowage_pool_losable",
             "largest domains that the free space could rebuild, one after the other; not what the data survives",
@@ -125,11 +126,11 @@ public final class Metrics {
             cluster("stowage_em_oldest_reservation_seconds", "age of its oldest open reservation", "em");
     static final Metric EM_MISSING = cluster(
             "stowage_em_missing_segments",
-            "segments to be rebuilt, by what their extents may still lose: none, one, more; unknown for those on LOST chunks of which the extent manager has not told",
+            "segments to be rebuilt, by the further losses that their extents survive: none, one, more; unknown for segments on LOST chunks that the extent manager has not reported missing",
             "em",
             "may_lose");
-    static final Metric EM_WAITING =
-            cluster("stowage_em_waiting_segments", "of these waiting for a slot, or for space", "em", "for");
+    static final Metric EM_WAITING = cluster(
+            "stowage_em_waiting_segments", "missing segments that are waiting for a slot or for space", "em", "for");
     static final Metric EM_REPOSITIONS = cluster("stowage_em_repositions", "its repositions that hold slots", "em");
 
     private Metrics() {}

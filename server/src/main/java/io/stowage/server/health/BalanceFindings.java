@@ -20,7 +20,8 @@ final class BalanceFindings {
                                         + MoveWords.why(row),
                                 Stream.concat(MoveWords.bystanders(seen.moves().movers()).stream(), refused(row, seen))
                                         .toList())
-                        .withHint(MoveWords.remedy(row.state()) + "; 'stowage rebalance pause' if it may stay so"));
+                        .withHint(MoveWords.remedy(row.state())
+                                + "; 'stowage rebalance pause' if the imbalance is acceptable"));
             }
         }
     }

@@ -9,28 +9,28 @@ public record Blocker(int em, Cause cause, String detail) {
     /** The gravest first. Scripts rely on the names. */
     public enum Cause {
         SILENT(
-                "is silent, and nobody else moves its segments",
-                "start it, or give up all its data with 'stowage em remove EM'"),
+                "is unresponsive, and only it can move its segments",
+                "start it, or abandon all its data with 'stowage em remove EM'"),
         UNREPORTED(
                 "has reserved space there, and not reported it yet",
-                "its next report settles that; what 'stowage alloc' took goes with 'stowage em remove EM'"),
+                "wait for its next report; release reservations of 'stowage alloc' with 'stowage em remove EM'"),
         DATA_LOST(
-                "has segments of which too little is left to rebuild them",
+                "has segments with too few sources left to rebuild them",
                 "bring a lost disk back, or delete their extents"),
-        SLOTS_OFF("may begin no copy", MoveWords.GIVE_SLOTS),
+        SLOTS_OFF("is not allowed to start copies", MoveWords.GIVE_SLOTS),
         COPIES_FAILING(
                 "has copies that keep failing",
-                "its log says why; see whether it reaches the daemons, and whether their disks read and write"),
+                "check its log, whether it can reach the daemons, and whether their disks can be read and written"),
         NO_SOURCE(
                 "finds no chunk to read some segments from",
-                "bring back the silent chunks; 'stowage health' names them"),
+                "bring back the unresponsive chunks; 'stowage health' names them"),
         NO_SPACE(
-                "finds no room or no source for some segments",
+                "finds no free space or no source for some segments",
                 "add a disk or a node, or end a maintenance ('stowage explain' says which)"),
         SPREAD_AWAITED(
-                "waits to keep the spread: the chunks that should get its segments are in maintenance, silent or starting",
+                "waits to keep the spread: the chunks that should get its segments are in maintenance, unresponsive or starting",
                 "bring them back, or end their maintenance ('stowage health' names them); drain them too if they stay away"),
-        NO_SLOT("waits for slots", "wait, for rebuilds go first; a higher MOVE_SLOTS_PER_CHUNK moves faster");
+        NO_SLOT("waits for slots", "wait, because rebuilds have priority; a higher MOVE_SLOTS_PER_CHUNK moves faster");
 
         private final String meaning;
         private final String remedy;

@@ -68,11 +68,11 @@ public final class Blockers {
         final ResultCode refusal = work != null && work.repositions() > 0 ? ResultCode.OK : refusal(em);
         final Blocker blocker;
         if (silentMs(em) > 0) {
-            blocker = new Blocker(em, Cause.SILENT, "has been silent for " + Figures.duration(silentMs(em)));
+            blocker = new Blocker(em, Cause.SILENT, "has been unresponsive for " + Figures.duration(silentMs(em)));
         } else if (!hasSegments) {
             blocker = new Blocker(em, Cause.UNREPORTED, "has not reported what it reserved");
         } else if (obstacle != null && obstacle.unrecoverable() > 0) {
-            blocker = new Blocker(em, Cause.DATA_LOST, "has too little left to rebuild from");
+            blocker = new Blocker(em, Cause.DATA_LOST, "has too few sources left to rebuild from");
         } else if (!hasSlots) {
             blocker = new Blocker(em, Cause.SLOTS_OFF, "gets no slots");
         } else if (failing.contains(em)) {
@@ -84,7 +84,7 @@ public final class Blockers {
         } else if (refusal == ResultCode.NO_DOMAIN) {
             blocker = new Blocker(em, Cause.NO_SPACE, "finds no chunk far enough from the other segments");
         } else if (refusal == ResultCode.NO_SPACE || (work != null && work.waitingForSpace() > 0)) {
-            blocker = new Blocker(em, Cause.NO_SPACE, "finds no room");
+            blocker = new Blocker(em, Cause.NO_SPACE, "finds no free space");
         } else if (refusal == ResultCode.NO_SLOT || (work != null && work.waitingForSlot() > 0)) {
             blocker = new Blocker(em, Cause.NO_SLOT, "waits for slots");
         } else {

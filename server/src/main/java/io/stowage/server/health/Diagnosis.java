@@ -45,7 +45,7 @@ public record Diagnosis(List<Finding> findings) {
                 && fullDisk.filter(ServerDisk::refusesCommands).isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
-                    "the time of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())
+                    "the clocks of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())
                             + " apart",
                     List.of()));
         }
@@ -68,6 +68,7 @@ public record Diagnosis(List<Finding> findings) {
             addRoom(findings, seen);
             BalanceFindings.add(findings, seen);
         }
+        Causes.attribute(findings, seen);
         findings.sort(Comparator.comparing(Finding::level).reversed());
         return new Diagnosis(List.copyOf(findings));
     }
@@ -77,6 +78,11 @@ public record Diagnosis(List<Finding> findings) {
         final List<Finding> findings = new ArrayList<>(of(seen).findings());
         DoorFindings.addMissingSecrets(findings, seen.troubles());
         return new Diagnosis(List.copyOf(findings));
+    }
+
+    /** For people: findings with one cause are one item. */
+    public List<Problem> problems() {
+        return Problem.of(findings);
     }
 
     /** That of the worst finding. */
@@ -149,7 +155,7 @@ public record Diagnosis(List<Finding> findings) {
         if (!seen.emsThatOweReports().isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.REPORTS_AWAITED,
-                    "nothing is placed before all extent managers have reported: "
+                    "nothing is placed until all extent managers have reported: "
                             + Figures.count(seen.emsThatOweReports().size()) + " not yet",
                     seen.emsThatOweReports().stream()
                             .map(em -> new Concern(
@@ -158,12 +164,12 @@ public record Diagnosis(List<Finding> findings) {
                                     "",
                                     troubles(seen, TroubleKind.REPORT_REFUSED)
                                                     .anyMatch(report -> report.subject() == em)
-                                            ? "runs, and its report is refused"
+                                            ? "is running, but its report is refused"
                                             : ""))
                             .toList()));
         }
         if (seen.status().eligible() == 0) {
-            findings.add(Finding.of(HealthCode.NO_CHUNK_USABLE, "no chunk takes new data", List.of()));
+            findings.add(Finding.of(HealthCode.NO_CHUNK_USABLE, "no chunk accepts new data", List.of()));
         }
         LeavingFindings.add(findings, seen);
         addSilence(findings, seen, SilenceHold.NONE, HealthCode.CHUNK_SILENT, "");
@@ -172,14 +178,14 @@ public record Diagnosis(List<Finding> findings) {
         addState(
                 findings,
                 HealthCode.CHUNK_FAULTY,
-                " with an error of its own",
-                " with errors of their own",
+                " reporting an error",
+                " reporting errors",
                 chunks(seen.fleet(), chunk -> chunk.health() == Health.WARNING));
         addState(
                 findings,
                 HealthCode.CHUNK_ISOLATED,
-                " isolated: it gets nothing new",
-                " isolated: they get nothing new",
+                " isolated: it receives no new data",
+                " isolated: they receive no new data",
                 chunks(
                         seen.fleet(),
                         chunk -> chunk.isolation() == Isolation.SUBHEALTH && chunk.adminState() == AdminState.IN_USE));
@@ -214,9 +220,9 @@ public record Diagnosis(List<Finding> findings) {
         final boolean isTold = silent.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
                         code,
-                        Figures.count(silent.size(), "chunk") + " silent" + how
+                        Figures.count(silent.size(), "chunk") + " unresponsive" + how
                                 + (isTold
-                                        ? ", taken for lost "
+                                        ? ", declared lost "
                                                 + when(lostAtMs, seen.status().timeMs())
                                         : ""),
                         silent.stream()
@@ -240,7 +246,7 @@ public record Diagnosis(List<Finding> findings) {
     /** Of the chunk that is the first. */
     private static String when(final long lostAtMs, final long nowMs) {
         return lostAtMs == 0
-                ? "only when told"
+                ? "only by an operator"
                 : "in " + Figures.duration(lostAtMs - nowMs) + " ("
                         + Instant.ofEpochMilli(lostAtMs).truncatedTo(ChronoUnit.SECONDS) + ")";
     }
@@ -256,14 +262,14 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(
                     HealthCode.NETWORK_POOR,
                     Figures.count(seen.steering().poorNodes(), "node")
-                            + " with a poor network, too many to be isolated: it is the network between them",
+                            + " with a degraded network, too many to isolate: the fault is in the network between them",
                     List.of()));
         }
         if (seen.steering().nodesBehindUplinks() > 0) {
             findings.add(Finding.of(
                     HealthCode.UPLINK_POOR,
                     Figures.count(seen.steering().nodesBehindUplinks(), "node")
-                            + " in racks that are fine inside, and hardly reached from outside",
+                            + " in racks that other racks can barely reach",
                     List.of()));
         }
     }
@@ -284,8 +290,9 @@ public record Diagnosis(List<Finding> findings) {
             return new InBrief(
                     pool,
                     brief,
-                    "about " + Figures.bytes((long) (capacityBytes * (usedBytes / allowed - 1))) + " more of disks, or "
-                            + Figures.bytes((long) (usedBytes - allowed)) + " less of data with its replicas"
+                    "about " + Figures.bytes((long) (capacityBytes * (usedBytes / allowed - 1)))
+                            + " more disk capacity, or "
+                            + Figures.bytes((long) (usedBytes - allowed)) + " less data, including replicas"
                             + otherwise);
         }
     }
@@ -307,7 +314,7 @@ public record Diagnosis(List<Finding> findings) {
             if (share >= FULL && fill.isMostlyAway()) {
                 away++;
                 full.add(InBrief.of(
-                        row, "lacks room for new data, because too many of its chunks are away", fill.text()));
+                        row, "lacks space for new data, because too many of its chunks are unavailable", fill.text()));
             } else if (thin != null && thin.share() >= NEARLY_FULL) {
                 (Math.max(share, thin.share()) >= FULL ? full : nearlyFull)
                         .add(InBrief.of(
@@ -347,7 +354,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(
                     findings.removeLast()
                             .withHint(
-                                    "the disks are not full: bring back the chunks that are silent, lost or in maintenance, which 'stowage chunk list' shows; data that stands only there cannot be read meanwhile"));
+                                    "the disks are not full: bring back the chunks that are unresponsive, lost or in maintenance, which 'stowage chunk list' shows; data stored only there is unreadable until then"));
         }
         addPools(findings, HealthCode.POOL_NEARLY_FULL, nearlyFull, "are nearly full");
         addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
@@ -370,7 +377,7 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     private static String noRoom(final Observation seen) {
-        return "too few nodes have room for an extent of "
+        return "too few nodes have space for an extent of "
                 + Figures.bytes(seen.extent().bytes());
     }
 
@@ -379,7 +386,7 @@ public record Diagnosis(List<Finding> findings) {
         if (!pools.isEmpty()) {
             final String remedies = pools.stream()
                     .filter(each -> !each.remedy().isEmpty())
-                    .map(each -> ". To come below 85 %, "
+                    .map(each -> ". To get below 85 %, "
                             + (pools.size() == 1 ? "it" : "pool " + each.pool().name() + ',') + " needs "
                             + each.remedy())
                     .collect(Collectors.joining());

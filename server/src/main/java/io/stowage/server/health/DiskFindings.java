@@ -14,8 +14,8 @@ final class DiskFindings {
     static void add(final List<Finding> findings, final Observation seen) {
         add(findings, seen, HealthCode.DISK_FAILING, " on a failing disk");
         add(findings, seen, HealthCode.DISK_SLOW, " on a slow disk");
-        add(findings, seen, HealthCode.DISK_DOUBTFUL, " on a doubtful disk");
-        add(findings, seen, HealthCode.LINK_SLOW, " behind a link that has fallen");
+        add(findings, seen, HealthCode.DISK_DOUBTFUL, " on a suspect disk");
+        add(findings, seen, HealthCode.LINK_SLOW, " with a degraded link");
     }
 
     static HealthCode codeOf(final Ailment ailment) {

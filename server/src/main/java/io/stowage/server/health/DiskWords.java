@@ -27,7 +27,7 @@ public final class DiskWords {
             return head + figures(disk);
         }
         final long bytes = chunk == null ? 0 : chunk.capacityAllocated() + chunk.performanceAllocated();
-        return head + ailment(disk) + "; " + (bytes == 0 ? "nothing lies" : Figures.bytes(bytes) + " lie") + " there; "
+        return head + ailment(disk) + "; " + (bytes == 0 ? "nothing" : Figures.bytes(bytes)) + " stored there; "
                 + effect(disk);
     }
 
@@ -48,7 +48,7 @@ public final class DiskWords {
                         : "slow, a read takes " + time(disk.latencyMicros())
                                 + (disk.peersLatencyMicros() == 0
                                         ? ""
-                                        : " and " + time(disk.peersLatencyMicros()) + " on its like");
+                                        : " and " + time(disk.peersLatencyMicros()) + " on comparable disks");
             case LINK -> "the link has " + speed(disk.linkMegabits()) + " of " + speed(disk.linkBestMegabits());
             case MEDIA_ERRORS ->
                 disk.mediaErrors() == 0
@@ -56,7 +56,7 @@ public final class DiskWords {
                         : "new media errors, " + Figures.count(disk.mediaErrors()) + " in all";
             case TEMPERATURE -> "temperature out of range" + (disk.kelvin() == 0 ? "" : ", " + celsius(disk));
             case WORN -> "worn out, " + disk.wearPercent() + " % of its endurance used";
-            default -> "ailing";
+            default -> "degraded";
         };
     }
 
@@ -65,7 +65,7 @@ public final class DiskWords {
         final int bits = disk.warnings();
         add(words, (bits & DiskTable.IO_ERRORS) != 0, "I/O errors");
         add(words, (bits & DiskHealthReport.SPARE_LOW) != 0, "spare " + disk.sparePercent() + " %");
-        add(words, (bits & DiskHealthReport.RELIABILITY_DEGRADED) != 0, "it says that it fails");
+        add(words, (bits & DiskHealthReport.RELIABILITY_DEGRADED) != 0, "SMART predicts failure");
         add(words, (bits & DiskHealthReport.READ_ONLY) != 0, "read-only");
         add(words, (bits & DiskHealthReport.BACKUP_FAILED) != 0, "its power-loss protection has failed");
         return words.isEmpty() ? "critical warning " + bits : String.join(", ", words);
@@ -73,10 +73,10 @@ public final class DiskWords {
 
     private static String effect(final DiskRow disk) {
         if (disk.score() == DiskTable.SOUND) {
-            return "it gets its full share, for DISK_HEALTH_SHARE_PPM allows no more lowered scores";
+            return "its score is not lowered, because DISK_HEALTH_SHARE_PPM allows no more lowered scores";
         }
         return "score " + disk.score()
-                + (disk.score() == 0 ? ", balance moves off what others can take" : ", it gets less new data");
+                + (disk.score() == 0 ? ", balance moves off what fits elsewhere" : ", it gets less new data");
     }
 
     private static String figures(final DiskRow disk) {

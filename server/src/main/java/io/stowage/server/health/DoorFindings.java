@@ -25,7 +25,7 @@ final class DoorFindings {
             findings.add(Finding.of(
                     HealthCode.SECRET_REFUSED,
                     (clients.size() < Refusals.MAX_LOCKOUTS ? "" : "at least ")
-                            + Figures.count(clients.size(), "client") + " locked out for want of the right secret",
+                            + Figures.count(clients.size(), "client") + " refused for a wrong or missing secret",
                     clients));
         }
     }
@@ -36,9 +36,9 @@ final class DoorFindings {
                 .forEach(trouble -> findings.add(Finding.of(
                         HealthCode.CERTIFICATE_ENDS,
                         trouble.found() < 0
-                                ? "the server's certificate ended " + Figures.duration(-trouble.found())
+                                ? "the server's certificate expired " + Figures.duration(-trouble.found())
                                         + " ago: no client can connect over TLS"
-                                : "the server's certificate ends in " + Figures.duration(trouble.found())
+                                : "the server's certificate expires in " + Figures.duration(trouble.found())
                                         + ": then no client can connect over TLS",
                         List.of())));
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that is wrong with a cluster.
@@ -14,14 +15,31 @@ import java.util.regex.Matcher;
  * @param summary  what is wrong here and now, in one line.
  * @param concerns whom it concerns; none: the cluster.
  * @param hint     what to do. CHUNK, NODE and EM in it become the one that it concerns, where there is just one.
+ * @param cause    the code of the finding that fully explains this one; null: none does.
  */
-public record Finding(HealthCode code, Level level, String summary, List<Concern> concerns, String hint) {
+public record Finding(
+        HealthCode code,
+        Level level,
+        String summary,
+        List<Concern> concerns,
+        String hint,
+        @Nullable HealthCode cause) {
     /** Keeps a copy. */
     public Finding {
         concerns = List.copyOf(concerns);
         hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
         hint = named(hint, "NODE", only(concerns, "node", node -> inCommand(node.name(), node.id())));
         hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
+    }
+
+    /** Without a cause. */
+    public Finding(
+            final HealthCode code,
+            final Level level,
+            final String summary,
+            final List<Concern> concerns,
+            final String hint) {
+        this(code, level, summary, concerns, hint, null);
     }
 
     /** With the hint of its code. */
@@ -52,7 +70,11 @@ public record Finding(HealthCode code, Level level, String summary, List<Concern
 
     /** Where the next step depends on more than the code. */
     Finding withHint(final String other) {
-        return new Finding(code, level, summary, concerns, other);
+        return new Finding(code, level, summary, concerns, other, cause);
+    }
+
+    Finding causedBy(final @Nullable HealthCode other) {
+        return new Finding(code, level, summary, concerns, hint, other);
     }
 
     /** Where the hint speaks of another kind than the finding concerns: the node of its chunks, for one. */

@@ -9,99 +9,99 @@ import java.util.List;
 public enum HealthCode {
     /** Only a client can find it. */
     NO_ANSWER(
-            "The server does not answer, or the cluster does not although a majority of its members runs. Nothing else is known.",
-            "see that it runs, that this machine reaches it, and that members reach each other; a busy one needs a longer --timeout",
+            "The server does not respond, or the cluster does not although a majority of its members is running. Nothing else is known.",
+            "check that the server is running, that this machine can reach it, and that members can reach each other; a busy server needs a longer --timeout",
             Level.ERROR),
     /** Members do not answer. */
     MEMBER_SILENT(
-            "A member of the cluster does not answer. Error: no majority does, and the cluster stands still.",
-            "start what is down, and see that this machine reaches all members; 'stowage cluster status' shows them. If most are gone for good, 'stowage cluster restore'",
+            "A cluster member does not respond. Error: no majority responds, and the cluster is unavailable.",
+            "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If a majority is permanently lost, 'stowage cluster restore'",
             Level.WARN,
             Level.ERROR),
     /** No room for the log. */
     SERVER_DISK_FULL(
-            "The disk of the server, or of the member that leads, has less than `journal.min-free-bytes` free. A server refuses all commands, and loses nothing; a member stops once the disk takes no more.",
-            "make room on that disk, but delete nothing in the data directory: a server goes on by itself. In a cluster look at the disks of all members, and start those again whose journal has ended",
+            "The disk of the server, or of the leader, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
+            "free space on that disk, but delete nothing in the data directory: a standalone server resumes automatically. In a cluster, check the disks of all members, and restart those whose journal has stopped",
             Level.ERROR),
     /** The log's time is not this machine's. */
     CLOCKS_DIFFER(
-            "The time of the cluster and that of this machine are more than 10 s apart.",
-            "see that NTP runs on this machine and on the servers",
+            "The clocks of the cluster and of this machine differ by more than 10 s.",
+            "check that NTP is running on this machine and on the servers",
             Level.WARN),
     /** Clients that are locked out. */
     SECRET_REFUSED(
-            "Clients were refused for their secrets in the last hour, and have not got in since. Told by the server that leads, since its start; names and addresses are what the clients claim.",
-            "give each the secrets file of its kind, and start it again; one that you do not know is a stranger, for the firewall",
+            "Clients failed authentication in the last hour and have not connected since. Covers the current leader since its start; names and addresses are unverified.",
+            "give each client the secrets file for its role, and restart it; block unknown clients in the firewall",
             Level.WARN),
 
     /** Open to other users. */
     NO_SECRETS(
-            "The server has no secrets, and several people have an account on its machine (`server.accounts-file`): each of them may act in any role. Not shown by `status` and `top`.",
-            "run 'stowage init --add-secrets' as the server's user, with its --dir; programs of your own then need their secrets file",
+            "The server has no secrets, and its machine has several user accounts (`server.accounts-file`): each of them can act in any role. Not shown by `status` and `top`.",
+            "run 'stowage init --add-secrets' as the server's user, with its --dir; your own programs then need their secrets file",
             Level.WARN),
 
     /** Clients over TLS are about to be locked out. */
     CERTIFICATE_ENDS(
-            "The certificate of the door for [TLS](../operating/tls.md) ends within ten days, or has ended. Of a cluster: the leader's.",
-            "write a new certificate and key over the files of tls.certificate and tls.key, on each member; no restart is needed",
+            "The certificate of the [TLS](../operating/tls.md) listener expires within ten days, or has expired. In a cluster, only the leader's is checked.",
+            "replace the files named by tls.certificate and tls.key on each member; no restart is needed",
             Level.WARN),
 
     /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
     /** An extent manager runs, and what it says is not taken. */
     REPORT_REFUSED(
-            "Extent managers run, and their reports are refused: what they hold is not counted as it is. Error: nothing is placed before they are taken.",
-            "start the daemon of a chunk that is not known; if it is gone for good, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
+            "The space reports of running extent managers are refused, so their usage is counted incorrectly. Error: nothing is placed until the reports are accepted.",
+            "start the daemon of the unknown chunk; if it is permanently gone, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
             Level.WARN,
             Level.ERROR),
     /** After a start afresh. */
     REPORTS_AWAITED(
-            "The state was started afresh, and nothing is placed before all extent managers have reported.",
-            "start those that do not run. 'stowage em remove EM' is for one that is gone for good: its segments stop counting",
+            "The server started with an empty state, and nothing is placed until all extent managers have reported.",
+            "start those that are not running. Use 'stowage em remove EM' only for one that is permanently gone: its segments are no longer counted",
             Level.ERROR),
     /** After a start from a backup or copy. */
     STATE_RESTORED(
-            "The state is from a backup or copy, and extent managers have not reported since, or chunks that are not LOST were not heard. What was stored since the backup is not counted yet, and its room may be promised again.",
-            "wait a minute: those that run report by themselves. Start the others, also those that joined after the backup, and see that they have this server's address and secrets. Repeat what was changed of settings, pools and nodes since; only what had been removed since the backup is removed again, by 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
+            "The state was restored from a backup or copy, and since then some extent managers have not reported, or some chunks that are not LOST have sent no keepalive. Data stored after the backup is not counted yet, so its space may be granted twice.",
+            "wait a minute: running clients report automatically. Start the others, including those that joined after the backup, and check that they have this server's address and secrets. Repeat later changes to settings, pools and nodes; remove only what was removed after the backup, with 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
             Level.WARN),
     /** Nothing can be placed. */
     NO_CHUNK_USABLE(
-            "No chunk takes new data: none is healthy, in use and not isolated.",
+            "No chunk accepts new data: none is healthy, in use and not isolated.",
             "'stowage chunk list' shows the state of each",
             Level.ERROR),
     /** Daemons without their disks. */
     DISK_GONE(
-            "Daemons do not find their disks. The segments there count as missing at once, unless the node is in maintenance.",
-            "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk replace CHUNK' forgets the old one",
+            "Storage daemons cannot find their disks. The segments there count as missing immediately, unless the node is in maintenance.",
+            "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk replace CHUNK' removes the old one",
             Level.WARN),
     /** Two disks of one identity. */
     CHUNK_DUPLICATE(
-            "A disk carries the id of a chunk that is alive at another address, and is refused.",
-            "stop the daemon of the disk that is a copy, and empty that disk; one that was just moved is taken once its old place is silent",
+            "A disk is refused because it has the id of a chunk that is running at another address.",
+            "stop the daemon of the copied disk, and wipe that disk; a disk that was just moved is accepted once its old address times out",
             Level.WARN),
     /** Lost chunks. */
     CHUNK_LOST(
-            "Chunks were silent for too long, or their disks are gone: their segments count as missing, and are rebuilt elsewhere.",
-            "'stowage recover status' shows how far that is; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK --wait'",
+            "Chunks were unresponsive for too long, or their disks are gone. Their segments count as missing and are rebuilt elsewhere.",
+            "'stowage recover status' shows the progress; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK --wait'",
             Level.WARN),
     /** Silent chunks. */
     CHUNK_SILENT(
-            "Chunks are silent, and are taken for lost after `RECOVER_DELAY_MS`.",
-            "start them, and look at the network of their nodes",
+            "Chunks are unresponsive, and are declared lost after `RECOVER_DELAY_MS`.",
+            "start their daemons, and check the network of their nodes",
             Level.WARN),
     /** Many silent chunks. */
     MASS_FAILURE(
-            "So many chunks are silent at once that the network or the power may have failed: they are taken for lost later than others.",
-            "see to network and power; if they are gone for good, 'stowage chunk declare-lost CHUNK'",
+            "So many chunks are unresponsive at once that the network or power may have failed. They are declared lost later than usual.",
+            "check network and power; if the chunks are permanently gone, 'stowage chunk declare-lost CHUNK'",
             Level.WARN),
     /** Silent chunks of nodes in maintenance. */
     MAINTENANCE(
-            "Chunks are silent while their node is in maintenance, and are not taken for lost before it ends.",
-            "wait for the node, or start its daemons; once they are heard again, 'stowage node maintenance NODE off'",
+            "Chunks are unresponsive while their node is in maintenance. They are not declared lost until it ends.",
+            "wait for the node, or start its daemons; once they have reconnected, 'stowage node maintenance NODE off'",
             Level.WARN),
     /** Maintenance that may have been forgotten. */
     NODE_MAINTENANCE(
-            "Nodes are in maintenance, and their chunks are not silent: they get nothing new.",
+            "Nodes are in maintenance while their chunks are responsive. They receive no new data.",
             "when the work is done, 'stowage node maintenance NODE off'",
             Level.WARN),
     /** The setting of a single machine has outlived it. */
@@ -111,74 +111,74 @@ public enum HealthCode {
             Level.WARN),
     /** Chunks without a first keepalive. */
     CHUNK_UNHEARD(
-            "Chunks are registered, and have sent no keepalive since: they get nothing.",
-            "nothing, if the daemon is just starting; else start it, and look at its log",
+            "Chunks are registered but have not sent a keepalive yet. They receive no data.",
+            "wait if the daemon is starting; otherwise start it, and check its log",
             Level.WARN),
     /** Chunks below the size of an extent. */
     CHUNK_TOO_SMALL(
-            "No extent of `EXTENT_BYTES` fits into these chunks, even while they are empty. Error: their pool takes no new data.",
+            "These chunks are too small for an extent of `EXTENT_BYTES`, even when empty. Error: their pool accepts no new data.",
             "give them larger disks, or make extents smaller with 'stowage config set EXTENT_BYTES SIZE'",
             Level.WARN,
             Level.ERROR),
     /** Removals under way. */
     CHUNK_REMOVING(
-            "Chunks are being removed, and extent managers move their segments away.",
-            "wait, and keep their daemons running; 'stowage rebalance status' shows how far it is",
+            "Chunks are being removed, and extent managers are moving their segments off.",
+            "wait, and keep their daemons running; 'stowage rebalance status' shows the progress",
             Level.WARN),
     /** Removals that stand still. */
     REMOVAL_STUCK(
-            "Chunks are being removed, and an extent manager that has something there is silent or runs no copy, or nothing has left them for five minutes.",
-            "start the extent manager if it is silent; else its log says why it moves nothing. Add chunks if there is no room elsewhere; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
+            "Chunks are being removed, but an extent manager with data there is unresponsive or is not copying, or nothing has moved for five minutes.",
+            "start the extent manager if it is unresponsive; otherwise check its log. Add chunks if there is no free space elsewhere; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
             Level.WARN),
     /** Removals that wait for the operator. */
     CHUNK_EMPTIED(
-            "Chunks that are being removed hold nothing any more.",
-            "'stowage chunk complete-removal CHUNK', or once more the command that began to replace or remove it; then the disk may be pulled. A drained node goes with 'stowage node remove'",
+            "Chunks that are being removed are now empty.",
+            "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled. Remove a drained node with 'stowage node remove'",
             Level.WARN),
     /** Chunks that complain. */
     CHUNK_FAULTY(
-            "Chunks report an error of their own: a disk or the daemon itself.",
-            "look at the log of the storage daemon, and at the disk; 'stowage chunk replace CHUNK' if that fails",
+            "Chunks report an error in their disk or daemon.",
+            "check the storage daemon's log and the disk; 'stowage chunk replace CHUNK' if the disk is failing",
             Level.WARN),
     /** Disks that say that they fail. */
     DISK_FAILING(
-            "Disks have I/O errors, or say that they fail (SMART). Their chunks get new data only where no other can take it, and balance moves off what the others have room for.",
+            "Disks have I/O errors, or SMART predicts their failure. Their chunks receive new data only as a last resort, and balance moves off as much as fits elsewhere.",
             "'stowage chunk replace CHUNK'",
             Level.WARN),
     /** Disks that are slow beside their like. */
     DISK_SLOW(
-            "Disks take at least four times as long for a read as others of their model that are as busy. They get less new data; one that stays very slow is emptied.",
-            "see to its cable, its controller and the kernel's log; it gets its share back by itself. Else 'stowage chunk replace CHUNK'",
+            "Reads take at least four times as long as on equally busy disks of the same model. These disks receive less new data; one that stays very slow is emptied.",
+            "check the cable, the controller and the kernel log; the score recovers automatically. Otherwise 'stowage chunk replace CHUNK'",
             Level.WARN),
     /** Disks that may fail. */
     DISK_DOUBTFUL(
-            "Disks have new media errors, a temperature out of range, or have used up their rated endurance. They count with half of their capacity.",
-            "cool it if it is hot; else have a spare ready, and 'stowage chunk replace CHUNK'",
+            "Disks have new media errors, a temperature out of range, or have used up their rated endurance. Placement counts half of their capacity.",
+            "cool the disk if it is hot; otherwise get a spare, and run 'stowage chunk replace CHUNK'",
             Level.WARN),
     /** Links that have fallen. */
     LINK_SLOW(
-            "The links of nodes have less than half of the best speed that they had. Their chunks get less new data.",
-            "see to card, cable and switch port; 'stowage probe' on the node shows the link. If it shall stay so, restart the agent",
+            "Network links run at less than half of their best observed speed. The chunks of these nodes receive less new data.",
+            "check the NIC, cable and switch port; 'stowage probe' on the node shows the link. If the lower speed is intended, restart the agent",
             Level.WARN),
     /** Chunks with a poor network. */
     CHUNK_ISOLATED(
-            "Chunks get nothing new, for their network is poor, or because somebody isolated them.",
-            "'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' lets one back in",
+            "Chunks receive no new data because their network is degraded or an operator isolated them.",
+            "'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' ends the isolation",
             Level.WARN),
     /** Segments to rebuild. */
     SEGMENT_MISSING(
-            "Segments are to be rebuilt: those that extent managers miss, and all that the server counts on LOST chunks.",
-            "'stowage recover status' shows how long that takes",
+            "Segments need to be rebuilt: those that extent managers report missing, and all segments on LOST chunks.",
+            "'stowage recover status' shows the time left",
             Level.WARN),
     /** Extent managers that are away. */
     EM_SILENT(
-            "Extent managers that hold space or slots have been silent for `EM_SESSION_TIMEOUT_MS`. Not told of one that has only reserved and never reported, as that of `stowage alloc`.",
-            "start it; only if it is gone for good, with its volumes, 'stowage em remove EM': its segments stop counting",
+            "Extent managers that hold space or slots have been unresponsive for `EM_SESSION_TIMEOUT_MS`. Not raised for one that has only reserved and never reported, such as that of `stowage alloc`.",
+            "start it; only if it and its volumes are permanently gone, 'stowage em remove EM': its segments are no longer counted",
             Level.WARN),
     /** Segments that cannot be rebuilt. */
     RECOVERY_STUCK(
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",
-            "add chunks, or bring back those that are silent; 'stowage em slots' shows who waits",
+            "add chunks, or bring back the unresponsive ones; 'stowage em slots' shows which extent managers are waiting",
             Level.WARN),
     /** Segments without enough sources. */
     DATA_LOST(
@@ -202,56 +202,58 @@ public enum HealthCode {
             Level.WARN),
     /** The last segments are not on their disks. */
     SEGMENTS_GONE(
-            "Segments are gone from disks that keep alive, or are older than their extents, and too few others are left to rebuild them.",
-            "see whether the disks are mounted, and are the right ones; else restore the volumes from a backup",
+            "Segments on responsive chunks are missing or stale, and too few others are left to rebuild them.",
+            "check that the right disks are mounted; otherwise restore the volumes from a backup",
             Level.ERROR),
     /** Repairs that get nowhere. */
     COPIES_FAILING(
-            "An extent manager tries to rebuild or move segments, and the copies fail again and again, whichever source it reads.",
-            "its log says why; see whether it reaches the daemons, and whether their disks read and write",
+            "An extent manager's rebuilds or moves fail repeatedly, from every source.",
+            "check its log, whether it can reach the daemons, and whether their disks can be read and written",
             Level.WARN),
     /** Segments that wait to be renewed. */
     SEGMENTS_STALE(
-            "Segments have missed writes, or are gone from their disks. Their extent manager renews them in their place.",
-            "nothing, if their number falls; else bring their chunks back and end their maintenance, or give them up with 'stowage chunk declare-lost'",
+            "Segments have missed writes, or are missing from their disks. Their extent manager rewrites them in place.",
+            "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon them with 'stowage chunk declare-lost'",
             Level.WARN),
     /** Segments that nobody knows. */
     SEGMENTS_UNKNOWN(
-            "Disks hold segments for which their extent manager's table cannot account: written under another chunk id, or newer than the table. They are not deleted.",
+            "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted.",
             "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
             Level.WARN),
     /** Poor nodes that are needed. */
     NODE_POOR(
-            "Nodes have a poor network, and still get new data: without them extents would be refused or spread less, or more than half of a rack be isolated.",
-            "see to their cards and cables; 'stowage chunk peers CHUNK' shows the paths",
+            "Nodes have a degraded network but still receive new data. Without them, extents would be refused or less spread, or more than half of a rack would be isolated.",
+            "check their NICs and cables; 'stowage chunk peers CHUNK' shows the paths",
             Level.WARN),
     /** A poor network between the nodes. */
     NETWORK_POOR(
-            "More nodes have a poor network than may be isolated: it is the network between them.",
-            "see to the switches; 'stowage chunk peers CHUNK' shows the paths of a node",
+            "More nodes have a degraded network than may be isolated, which points to the network between them.",
+            "check the switches; 'stowage chunk peers CHUNK' shows the paths of a node",
             Level.WARN),
     /** A poor uplink. */
     UPLINK_POOR(
-            "Racks are fine inside, and hardly reached from outside.", "see to the uplinks of these racks", Level.WARN),
+            "The network works within some racks, but other racks can barely reach them.",
+            "check the uplinks of these racks",
+            Level.WARN),
     /** Little room. */
     POOL_NEARLY_FULL(
-            "85 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that.",
-            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even",
+            "A tier of a pool is 85 % full, measured against its usable space or, if it holds thin data, its thin limits.",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",
             Level.WARN),
     /** No room. */
     POOL_FULL(
-            "95 % of what a tier of a pool can take is allocated; where it holds thin data, of what it can take of that. New data is refused, or will be soon.",
-            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even",
+            "A tier of a pool is 95 % full, measured against its usable space or, if it holds thin data, its thin limits. New data is refused, or will be soon.",
+            "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",
             Level.ERROR),
     /** Uneven pools that stay so. */
     BALANCE_STUCK(
-            "The chunks of a pool are unevenly full, and balance has moved nothing for minutes, or cannot run. Not told while it is paused, outside its window, or waits for rebuilds, spread repair or a stable topology.",
-            "'stowage rebalance status' tells why, and what helps; 'stowage rebalance pause' if the pool may stay so",
+            "The chunks of a pool are unevenly full, and balance has moved nothing for minutes or cannot run. Not raised while it is paused, outside its window, or waiting for rebuilds, spread repair or a stable topology.",
+            "'stowage rebalance status' shows the cause and the fix; 'stowage rebalance pause' if the imbalance is acceptable",
             Level.WARN),
     /** Too little free space for a rebuild. */
     REBUILD_IMPOSSIBLE(
-            "If another chunk of the pool were lost, or what `REBUILD_HEADROOM` names, not all of it could be rebuilt. Not told of a pool that has no more nodes than an extent has segments: it never could.",
-            "add chunks on further nodes, or free space; 'stowage status' shows what the free space suffices for",
+            "If another chunk, or the domain that `REBUILD_HEADROOM` names, were lost, it could not be fully rebuilt. Not raised for a pool with no more nodes than an extent has segments, which can never rebuild.",
+            "add chunks on other nodes, or free space; 'stowage status' shows what can be rebuilt",
             Level.WARN);
 
     private final String meaning;

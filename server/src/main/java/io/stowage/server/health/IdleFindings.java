@@ -23,7 +23,7 @@ final class IdleFindings {
         if (!chunks.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CHUNK_UNHEARD,
-                    Figures.count(chunks.size(), "chunk") + " registered, and not heard from since",
+                    Figures.count(chunks.size(), "chunk") + " registered, but no keepalive received yet",
                     chunks.stream()
                             .map(chunk -> Concern.of("chunk", chunk.chunk(), fleet.name(chunk)))
                             .toList()));
@@ -43,7 +43,7 @@ final class IdleFindings {
             findings.add(Finding.of(
                     HealthCode.NODE_MAINTENANCE,
                     Figures.count(nodes.size(), "node") + " in maintenance: "
-                            + (nodes.size() == 1 ? "it gets" : "they get") + " nothing new",
+                            + (nodes.size() == 1 ? "it receives" : "they receive") + " no new data",
                     nodes));
         }
     }

@@ -58,13 +58,14 @@ final class LeavingFindings {
                             HealthCode.CHUNK_LOST,
                             head + ": " + Figures.count(left.segments(), "segment") + " not rebuilt yet",
                             lost)
-                    .withHint("bring back what can come back; 'stowage recover status' shows how far the rebuild is");
+                    .withHint(
+                            "bring the chunks back if possible; 'stowage recover status' shows the rebuild's progress");
         } else if (!isAllCounted) {
             finding = of(
                             HealthCode.CHUNK_LOST,
-                            head + ": what was there is not known before all extent managers have reported",
+                            head + ": the contents are not known until all extent managers have reported",
                             lost)
-                    .withHint("bring back what can come back, and see to the reports first");
+                    .withHint("bring the chunks back if possible, and fix the missing reports first");
         } else if (left.reservedBytes() > 0) {
             finding = of(
                             HealthCode.CHUNK_LOST,
@@ -82,14 +83,14 @@ final class LeavingFindings {
         final List<HoldingRow> holders =
                 holdings.ems().stream().filter(em -> em.reservedOnLeaving() > 0).toList();
         if (holders.size() != 1) {
-            return "'stowage em list' shows who has reserved: its next report settles that";
+            return "'stowage em list' shows which extent manager has reserved; its next report releases the reservation";
         }
         final String em = Integer.toUnsignedString(holders.getFirst().em());
         return holders.getFirst().hasReported()
-                ? "the next report of extent manager " + em + " settles that; start it if it does not run"
+                ? "the next report of extent manager " + em + " releases the reservation; start it if it is not running"
                 : "extent manager " + em
                         + " has reserved, and never reported; if that was 'stowage alloc', 'stowage em remove " + em
-                        + "' forgets all that it reserved";
+                        + "' releases all its reservations";
     }
 
     /** The step after the rebuild: for the whole node, where the lost chunks are all of one. */
@@ -165,7 +166,7 @@ final class LeavingFindings {
         if (isBusy && !isStalled) {
             return "";
         }
-        return blocker.map(Blocker::detail).orElse(copies ? "runs copies, and reports no progress" : "runs no copy");
+        return blocker.map(Blocker::detail).orElse(copies ? "is copying, but reports no progress" : "is not copying");
     }
 
     /** Of the gravest cause. */
@@ -184,7 +185,8 @@ final class LeavingFindings {
         if (!chunks.isEmpty()) {
             findings.add(of(
                     HealthCode.CHUNK_EMPTIED,
-                    Figures.count(chunks.size(), "chunk") + " being removed: empty, one command is left",
+                    Figures.count(chunks.size(), "chunk")
+                            + " being removed: empty, waiting for you to complete the removal",
                     chunks));
         }
     }
@@ -214,6 +216,6 @@ final class LeavingFindings {
         if (contents.reservedBytes() > 0) {
             return Figures.bytes(contents.reservedBytes()) + " still reserved";
         }
-        return isAllCounted ? "nothing left" : "not all reports are in";
+        return isAllCounted ? "nothing left" : "some reports are missing";
     }
 }

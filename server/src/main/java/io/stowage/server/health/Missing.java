@@ -35,9 +35,9 @@ public record Missing(List<OfEm> ems, long unattributed) {
             return segments() - told;
         }
 
-        /** As in {@code has been silent for 13 min 0 s}. */
+        /** As in {@code has been unresponsive for 13 min 0 s}. */
         String silence() {
-            return "has been silent for " + Figures.duration(silentMs);
+            return "has been unresponsive for " + Figures.duration(silentMs);
         }
     }
 
@@ -102,7 +102,7 @@ public record Missing(List<OfEm> ems, long unattributed) {
         return silent().stream().filter(em -> em.segments() > 0).toList();
     }
 
-    /** As in {@code ; extent manager 21 has been silent for 13 min 0 s, nobody rebuilds it}; empty where all are seen to. */
+    /** As in {@code ; extent manager 21 has been unresponsive for 13 min 0 s, so nothing rebuilds it}; empty where all are seen to. */
     public String neglect() {
         final List<OfEm> absent = absent();
         final long left = absent.stream().mapToLong(OfEm::segments).sum();
@@ -112,10 +112,10 @@ public record Missing(List<OfEm> ems, long unattributed) {
                             ? "extent manager "
                                     + Integer.toUnsignedString(absent.getFirst().em()) + ' '
                                     + absent.getFirst().silence()
-                            : Figures.count(absent.size(), "extent manager") + " are silent")
-                    + ", nobody rebuilds " + some(left);
+                            : Figures.count(absent.size(), "extent manager") + " are unresponsive")
+                    + ", so nothing rebuilds " + some(left);
         }
-        return untold() == 0 ? "" : "; no extent manager has said that it rebuilds " + some(untold());
+        return untold() == 0 ? "" : "; no extent manager has reported that it is rebuilding " + some(untold());
     }
 
     private String some(final long count) {

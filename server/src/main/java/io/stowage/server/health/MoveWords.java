@@ -10,7 +10,7 @@ import java.util.List;
 /** Balance and drains in words: the same in findings and in commands. */
 public final class MoveWords {
     static final String GIVE_SLOTS =
-            "'stowage config reset MOVE_SLOTS_PER_CHUNK', or the same of REPOSITION_LIMIT_PER_CHUNK if that is 0";
+            "'stowage config reset MOVE_SLOTS_PER_CHUNK', or reset REPOSITION_LIMIT_PER_CHUNK if that is 0";
 
     private static final long WHOLE_PPM = 1_000_000;
 
@@ -25,10 +25,10 @@ public final class MoveWords {
             case BLOCKED -> "nothing has moved for " + Figures.duration(row.idleMs());
             case PAUSED -> "an operator has paused it";
             case OUTSIDE_WINDOW -> "it waits for its window";
-            case REPORTS_OWED -> "extent managers owe reports, so nobody knows how full the chunks are";
+            case REPORTS_OWED -> "space reports are missing, so the usage of the chunks is not known";
             case NO_SLOTS -> "the settings give moves no slots";
-            case NO_MOVERS -> "no extent manager that holds data is heard and takes moves";
-            case CHUNKS_UNUSABLE -> "the chunks that should give or gain are silent, isolated or faulty";
+            case NO_MOVERS -> "no extent manager with data is responsive and supports moves";
+            case CHUNKS_UNUSABLE -> "the source or destination chunks are unresponsive, isolated or faulty";
             case TOPOLOGY_CHANGING -> "it waits until the topology has been unchanged for TOPOLOGY_STABLE_MS";
             case WAITS_FOR_RECOVERY -> "it waits until the rebuilds in the pool have finished";
             case WAITS_FOR_SPREAD -> "it waits until poor spread is repaired";
@@ -40,13 +40,13 @@ public final class MoveWords {
     public static String remedy(final BalanceState state) {
         return switch (state) {
             case BLOCKED ->
-                "refusals for spread or space need disks on further nodes or racks; without refusals, the extent managers' logs say why they move nothing";
+                "refusals for spread or space need disks on other nodes or racks; without refusals, the extent managers' logs say why they move nothing";
             case PAUSED -> "'stowage rebalance resume'";
             case OUTSIDE_WINDOW -> "wait, or 'stowage rebalance window always'";
             case REPORTS_OWED -> "start them; 'stowage health' names them";
             case NO_SLOTS -> GIVE_SLOTS;
             case NO_MOVERS ->
-                "start the silent extent managers, and build the others with an SDK that takes moves (docs/coding/java.md)";
+                "start the unresponsive extent managers, and build the others with an SDK that supports moves (docs/coding/java.md)";
             case CHUNKS_UNUSABLE ->
                 "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
             case TOPOLOGY_CHANGING ->
@@ -65,7 +65,9 @@ public final class MoveWords {
                         "extent manager",
                         em.em(),
                         "",
-                        (em.silentMs() > 0 ? "silent for " + Figures.duration(em.silentMs()) : "takes no moves")
+                        (em.silentMs() > 0
+                                        ? "unresponsive for " + Figures.duration(em.silentMs())
+                                        : "does not support moves")
                                 + ", holds " + Figures.bytes(em.reportedBytes())))
                 .toList();
     }
@@ -73,13 +75,13 @@ public final class MoveWords {
     /** Why the last move off a chunk was refused. */
     public static String refusal(final TargetRow chunk) {
         return switch (chunk.refusedReason()) {
-            case SIBLINGS_IN_THE_WAY -> "the chunks that should gain are too near to the extent's other segments";
+            case SIBLINGS_IN_THE_WAY -> "the destinations share a failure domain with the extent's other segments";
             case MOVE_LOWERS_SPREAD -> "the extent would be less spread";
-            case SPREAD_AWAITED -> "the chunks that would keep the spread are in maintenance, silent or starting";
+            case SPREAD_AWAITED -> "the chunks that would keep the spread are in maintenance, unresponsive or starting";
             case MOVE_UPHILL -> "only fuller chunks could take the segment";
             default ->
                 switch (chunk.refusedResult()) {
-                    case NO_SPACE -> "no chunk has the room";
+                    case NO_SPACE -> "no chunk has enough free space";
                     case NO_DOMAIN -> "no chunk is far enough from the extent's other segments";
                     case NO_SOURCE -> "no segment can be read";
                     default ->
@@ -97,7 +99,7 @@ public final class MoveWords {
     /** As in {@code 5 min 0 s to 20 min 0 s}. */
     public static String range(final long soonestMs, final long latestMs) {
         return latestMs == 0
-                ? "not known before a copy was timed"
+                ? "not known until a copy has finished"
                 : Figures.duration(soonestMs) + " to " + Figures.duration(latestMs);
     }
 

@@ -18,13 +18,13 @@ public final class PoolRoom {
         final boolean isKept = row.kept() != FailureDomain.NONE;
         if (row.newBytes() == 0) {
             return "new data is refused: "
-                    + (isKept ? "the rest is left for rebuilds" : "too few nodes have room for an extent");
+                    + (isKept ? "the rest is reserved for rebuilds" : "too few nodes have space for an extent");
         }
-        return "new data may still take " + Figures.bytes(row.newBytes())
+        return Figures.bytes(row.newBytes()) + " raw for new data"
                 + (isKept
-                        ? "; the rest is left for rebuilds"
+                        ? "; the rest is reserved for rebuilds"
                         : row.configured() == FailureDomain.NONE
-                                ? "; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)"
+                                ? "; nothing is reserved for rebuilds (REBUILD_HEADROOM is NONE)"
                                 : "");
     }
 }

@@ -27,8 +27,8 @@ final class RecoveryFindings {
         if (!silent.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.EM_SILENT,
-                    Figures.count(silent.size(), "extent manager") + " silent: what "
-                            + (silent.size() == 1 ? "it holds" : "they hold") + " is neither rebuilt nor moved",
+                    Figures.count(silent.size(), "extent manager") + " unresponsive: "
+                            + (silent.size() == 1 ? "its data" : "their data") + " cannot be rebuilt or moved",
                     silent.stream()
                             .map(em -> new Concern("extent manager", em.em(), "", em.silence()))
                             .toList()));
@@ -45,7 +45,7 @@ final class RecoveryFindings {
         final Finding finding = Finding.of(
                 HealthCode.SEGMENT_MISSING,
                 Figures.count(missing.segments(), "segment") + " to be rebuilt"
-                        + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents that may lose no other one")
+                        + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents with no redundancy left")
                         + missing.neglect(),
                 ems);
         if (!missing.absent().isEmpty()) {
@@ -54,12 +54,12 @@ final class RecoveryFindings {
                             ? "extent manager "
                                     + Integer.toUnsignedString(
                                             missing.absent().getFirst().em())
-                            : "the silent extent managers")
-                    + ": nobody else knows which extents these are"));
+                            : "the unresponsive extent managers")
+                    + ": the server does not know which extents are affected"));
         } else if (missing.untold() > 0) {
             findings.add(finding.withHint(
-                    "nothing, if their number falls; else see the extent manager's log: it must rebuild "
-                            + "what stood on LOST chunks, and report that (docs/concepts/recovery.md)"));
+                    "wait if their number is falling; otherwise check the extent manager's log: it must rebuild "
+                            + "the segments of LOST chunks, and report them (docs/concepts/recovery.md)"));
         } else {
             findings.add(finding);
         }
@@ -113,7 +113,7 @@ final class RecoveryFindings {
             findings.add(Finding.of(
                             HealthCode.NODE_POOR,
                             Figures.count(nodes.size(), "node")
-                                    + " with a poor network, not isolated: too few others would be left",
+                                    + " with a degraded network, not isolated: too few others would be left",
                             nodes)
                     .naming(
                             "CHUNK",

@@ -32,7 +32,8 @@ final class RestoreFindings {
             open.add(Figures.count(ems, "extent manager") + (ems == 1 ? " has" : " have") + " not reported");
         }
         if (!chunks.isEmpty()) {
-            open.add(Figures.count(chunks.size(), "chunk") + (chunks.size() == 1 ? " was" : " were") + " not heard");
+            open.add(Figures.count(chunks.size(), "chunk") + (chunks.size() == 1 ? " has" : " have")
+                    + " sent no keepalive");
         }
         if (open.isEmpty()) {
             return;

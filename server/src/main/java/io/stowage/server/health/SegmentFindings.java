@@ -21,13 +21,13 @@ final class SegmentFindings {
                 seen,
                 TroubleKind.SEGMENTS_STALE,
                 HealthCode.SEGMENTS_STALE,
-                " stale or gone from the disks, to be renewed");
+                " stale or missing from the disks, to be rewritten");
         add(
                 findings,
                 seen,
                 TroubleKind.SEGMENTS_UNKNOWN,
                 HealthCode.SEGMENTS_UNKNOWN,
-                " on the disks that no table knows, kept");
+                " on the disks but in no extent table, not deleted");
         add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
     }
 

@@ -55,7 +55,7 @@ public final class Silence {
         return Optional.of(new Finding(
                 HealthCode.MEMBER_SILENT,
                 spare < 0 ? Level.ERROR : Level.WARN,
-                Figures.count(silent.size(), "member") + " of " + members.size() + " not heard of; " + left + end,
+                Figures.count(silent.size(), "member") + " of " + members.size() + " unresponsive; " + left + end,
                 silent));
     }
 }

@@ -63,7 +63,7 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
     }
 
     /**
-     * As in {@code if chunk 7 (n3:10201) is lost, about 28 % of it can be rebuilt; 96 GiB more on other nodes makes it all}.
+     * As in {@code if chunk 7 (n3:10201) is lost, about 28 % of it can be rebuilt; 96 GiB more on other nodes would allow a full rebuild}.
      *
      * @param isMore whether something is lost or silent already.
      */
@@ -72,7 +72,8 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
         final String lost = " is lost" + (isMore ? " too" : "") + ", ";
         if (needsAnotherPlace()) {
             return "if " + (isTight ? "a " + loss.domain().name().toLowerCase(Locale.ROOT) : domain()) + lost
-                    + "it can be rebuilt only on a further " + (isByNode() ? "node" : "chunk") + ": extents have up to "
+                    + "it can be rebuilt only on an additional " + (isByNode() ? "node" : "chunk")
+                    + ": extents have up to "
                     + Figures.count(loss.widest(), "segment") + ", and each needs a "
                     + (areNodesApart ? "node" : "chunk") + " of its own";
         }
@@ -80,8 +81,8 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
         return "if " + domain() + lost + (percent == 0 ? "nothing" : "about " + percent + " %")
                 + " of it can be rebuilt; "
                 + Figures.bytes(loss.missingBytes()) + " more on "
-                + (!isByNode() ? "other chunks" : isTight ? "its node, or a further node," : "other nodes")
-                + " makes it all";
+                + (!isByNode() ? "other chunks" : isTight ? "its node, or an additional node," : "other nodes")
+                + " would allow a full rebuild";
     }
 
     private String domain() {

@@ -1,18 +1,17 @@
 package io.stowage.tools.cli;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.ColumnData;
-import com.github.freva.asciitable.HorizontalAlign;
-import com.github.freva.asciitable.OverflowBehaviour;
+import io.stowage.common.text.DisplayWidth;
 import io.stowage.common.text.Look;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Rows as a table of plain characters; states are coloured where a screen shows colours. */
 public final class Table {
@@ -20,7 +19,6 @@ public final class Table {
             Pattern.compile("\\b(HEALTHY|INITIALIZING|WARNING|DISCONNECTED|LOST|MAINTENANCE|SUBHEALTH|REMOVING)\\b");
     private static final Map<String, String> COLOURS = Map.of("HEALTHY", "32", "DISCONNECTED", "31", "LOST", "31");
     private static final String OTHER_COLOUR = "33";
-    private static final int UNLIMITED = 10_000;
 
     private Table() {}
 
@@ -69,32 +67,46 @@ public final class Table {
         /** With a blank on each side. */
         private int width() {
             return 2
-                    + Math.max(
-                            title.length(),
-                            cells.stream().mapToInt(String::length).max().orElse(0));
+                    + Stream.concat(Stream.of(title), cells.stream())
+                            .flatMap(String::lines)
+                            .mapToInt(DisplayWidth::of)
+                            .max()
+                            .orElse(0);
         }
     }
 
     private static String draw(final List<Drawn> columns, final int rowCount, final boolean hasColour) {
-        final List<ColumnData<Integer>> drawn = new ArrayList<>();
-        for (final Drawn column : columns) {
-            final HorizontalAlign align = column.isFigure() ? HorizontalAlign.RIGHT : HorizontalAlign.LEFT;
-            drawn.add(new com.github.freva.asciitable.Column()
-                    .header(column.title())
-                    .headerAlign(align)
-                    .dataAlign(align)
-                    .maxWidth(UNLIMITED, OverflowBehaviour.NEWLINE)
-                    .with(row -> column.cells().get(row)));
+        final int[] widths = columns.stream().mapToInt(Drawn::width).toArray();
+        final List<String> lines = new ArrayList<>();
+        addRow(lines, columns, widths, Drawn::title);
+        IntStream.range(0, rowCount)
+                .forEach(row ->
+                        addRow(lines, columns, widths, column -> column.cells().get(row)));
+        final String plain = String.join("\n", lines);
+        return hasColour ? coloured(plain) : plain;
+    }
+
+    /** A row has as many lines as its tallest cell. */
+    private static void addRow(
+            final List<String> lines,
+            final List<Drawn> columns,
+            final int[] widths,
+            final Function<Drawn, String> cell) {
+        final List<List<String>> cells = columns.stream()
+                .map(column -> cell.apply(column).lines().toList())
+                .toList();
+        final int height = cells.stream().mapToInt(List::size).reduce(1, Math::max);
+        for (int at = 0; at < height; at++) {
+            final StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                final String text = at < cells.get(i).size() ? cells.get(i).get(at) : "";
+                final String padding = " ".repeat(widths[i] - 2 - DisplayWidth.of(text));
+                line.append(' ')
+                        .append(columns.get(i).isFigure() ? padding + text : text + padding)
+                        .append(' ');
+            }
+            lines.add(line.toString().stripTrailing());
         }
-        final String plain = AsciiTable.builder()
-                .border(AsciiTable.NO_BORDERS)
-                .data(IntStream.range(0, rowCount).boxed().toList(), drawn)
-                .asString();
-        final StringBuilder lines = new StringBuilder();
-        plain.lines()
-                .map(String::stripTrailing)
-                .forEach(line -> lines.append(lines.isEmpty() ? "" : "\n").append(line));
-        return hasColour ? coloured(lines.toString()) : lines.toString();
     }
 
     private static String coloured(final String lines) {

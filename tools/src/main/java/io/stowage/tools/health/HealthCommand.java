@@ -7,6 +7,7 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.Problem;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.OutputOptions;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class HealthCommand extends ClientCommand {
     private static final int NAMED = 5;
+    private static final int ALL = Integer.MAX_VALUE;
+    private static final String INDENT = "    ";
 
     /** Whoever knows Ceph types it. */
     enum Amount {
@@ -76,7 +79,7 @@ public final class HealthCommand extends ClientCommand {
 
     private Page page(final Diagnosis diagnosis) {
         level = diagnosis.level();
-        final int named = all || amount != null ? Integer.MAX_VALUE : NAMED;
+        final int named = all || amount != null ? ALL : NAMED;
         return new Page() {
             @Override
             public Object json() {
@@ -105,15 +108,28 @@ public final class HealthCommand extends ClientCommand {
         if (diagnosis.findings().isEmpty()) {
             lines.add(text(Level.OK, hasColour));
         }
-        for (final Finding finding : diagnosis.findings()) {
-            lines.add(text(finding.level(), hasColour) + ' ' + finding.text());
-            finding.concerns().stream().limit(named).forEach(concern -> lines.add("    " + concern.text()));
-            final int more = finding.concerns().size() - named;
-            if (more > 0) {
-                lines.add("    and " + Text.count(more) + " more; --all names them");
+        for (final Problem problem : diagnosis.problems()) {
+            lines.add(text(problem.cause().level(), hasColour)
+                    + ' '
+                    + problem.cause().text());
+            addDetails(lines, INDENT, problem.cause(), named);
+            for (final Finding consequence : problem.consequences()) {
+                lines.add(INDENT + "causes " + consequence.text());
+                if (named == ALL) {
+                    addDetails(lines, INDENT + INDENT, consequence, named);
+                }
             }
-            lines.add("    -> " + finding.hint());
         }
         return String.join("\n", lines);
+    }
+
+    private static void addDetails(
+            final List<String> lines, final String indent, final Finding finding, final int named) {
+        finding.concerns().stream().limit(named).forEach(concern -> lines.add(indent + concern.text()));
+        final int more = finding.concerns().size() - named;
+        if (more > 0) {
+            lines.add(indent + "and " + Text.count(more) + " more; --all names them");
+        }
+        lines.add(indent + "-> " + finding.hint());
     }
 }

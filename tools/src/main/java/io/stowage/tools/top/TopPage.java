@@ -12,6 +12,7 @@ import io.stowage.common.status.Recovery;
 import io.stowage.common.status.SafetyJson;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.status.Usage;
+import io.stowage.common.text.DisplayWidth;
 import io.stowage.common.text.Look;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Diagnosis;
@@ -19,6 +20,7 @@ import io.stowage.server.health.Fill;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.Problem;
 import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
@@ -75,12 +77,12 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
     /** No longer than a screen is high. */
     public String text(final Look look, final int height) {
         final List<String> lines = new ArrayList<>(head(look));
-        final Diagnosis diagnosis = Diagnosis.of(seen);
-        diagnosis.findings().stream()
+        final List<Problem> problems = Diagnosis.of(seen).problems();
+        problems.stream()
                 .limit(FINDINGS)
-                .forEach(finding -> lines.add(cut("          " + finding.text(), look)));
-        if (diagnosis.findings().size() > FINDINGS) {
-            lines.add("          and " + (diagnosis.findings().size() - FINDINGS) + " more: stowage health");
+                .forEach(problem -> lines.add(cut("          " + problem.cause().text(), look)));
+        if (problems.size() > FINDINGS) {
+            lines.add("          and " + (problems.size() - FINDINGS) + " more: stowage health");
         }
         seen.safety().pools().stream()
                 .filter(pool -> !pool.isEmpty())
@@ -104,7 +106,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
                         + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
                 cut(
                         "chunks    " + Text.count(status.chunks()) + ": " + Text.count(status.eligible())
-                                + " in service, " + Text.count(status.disconnected()) + " silent, "
+                                + " in service, " + Text.count(status.disconnected()) + " unresponsive, "
                                 + Text.count(status.lost()) + " lost, " + Text.count(status.isolated()) + " isolated",
                         look),
                 cut(
@@ -143,7 +145,9 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
 
     /** A line that goes on below would push the last ones off the screen. */
     private static String cut(final String line, final Look look) {
-        return line.length() <= look.width() ? line : line.substring(0, look.width() - 3) + "...";
+        return DisplayWidth.of(line) <= look.width()
+                ? line
+                : line.substring(0, DisplayWidth.fitting(line, look.width() - 3)) + "...";
     }
 
     private static <T> String table(final List<T> all, final int rows, final List<Column<T>> columns, final Look look) {

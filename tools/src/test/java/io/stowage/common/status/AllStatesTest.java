@@ -83,7 +83,8 @@ class AllStatesTest {
             final String recovery = site.recovery();
             for (final Finding finding : diagnosis.findings()) {
                 assertThat(finding.hint()).doesNotContainPattern("\\b(CHUNK|NODE|EM)\\b");
-                assertThat(recovery).contains(finding.text());
+                assertThat(recovery).contains(finding.code().name());
+                assertThat(site.health()).containsOnlyOnce(" " + finding.text());
             }
         }
     }
@@ -125,19 +126,19 @@ class AllStatesTest {
         try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.SILENT)) {
             assertThat(site.recovery())
                     .startsWith(
-                            "missing   1 segment; extent manager 21 has been silent for 40 s, nobody rebuilds it\n");
+                            "missing   1 segment; extent manager 21 has been unresponsive for 40 s, so nothing rebuilds it\n");
             assertThat(site.health())
-                    .contains("CHUNK_LOST: 1 chunk lost: 1 segment not rebuilt yet", "-> start extent manager 21:")
+                    .contains("CHUNK_LOST: 1 chunk lost: 1 segment not rebuilt yet", "-> start it;")
                     .doesNotContain("stowage node remove");
 
             site.run("{'command':'emHeartbeat','em':21}");
             assertThat(site.recovery())
-                    .startsWith("missing   1 segment; no extent manager has said that it rebuilds it\n")
-                    .contains("time left not known before an extent manager begins");
+                    .startsWith("missing   1 segment; no extent manager has reported that it is rebuilding it\n")
+                    .contains("time left not known until an extent manager starts rebuilding");
 
             site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':1,'missingOneLeft':0,'missingMoreLeft':0,"
                     + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':2}");
-            assertThat(site.recovery()).startsWith("missing   1 segment: 1 of extents that may lose no other one\n");
+            assertThat(site.recovery()).startsWith("missing   1 segment: 1 of extents with no redundancy left\n");
 
             site.report(2, 2);
             site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':0,'missingMoreLeft':0,"
@@ -159,11 +160,42 @@ class AllStatesTest {
     @Test
     void shouldTellARemovalThatMovesFromOneThatDoesNot() {
         try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.HEARD)) {
-            assertThat(site.health()).contains("1 chunk being removed: 1 segment left; extent manager 21 runs no copy");
+            assertThat(site.health())
+                    .contains("1 chunk being removed: 1 segment left; extent manager 21 is not copying");
 
             site.run("{'command':'reserveForReposition','em':21,'version':2,'kind':'MIGRATE','takesSlots':true,'items':"
                     + "[{'tier':'CAPACITY','provision':'THICK','replicas':1,'sources':[1],'replace':1}]}");
             assertThat(site.health()).startsWith("WARN CHUNK_REMOVING: 1 chunk being removed: 1 segment left\n");
+        }
+    }
+
+    @Test
+    void shouldShowAnUnresponsiveExtentManagerAndItsConsequencesAsOneItem() {
+        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.SILENT)) {
+            assertThat(site.health().lines().filter(line -> !line.startsWith(" ")))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARN EM_SILENT");
+            assertThat(site.health()).contains("\n    causes REMOVAL_STUCK: ").doesNotContain("cancel-removal");
+            assertThat(HealthCommand.text(site.diagnosis(), Integer.MAX_VALUE, false))
+                    .contains("cancel-removal");
+            assertThat(site.recovery()).contains("(causes REMOVAL_STUCK)").doesNotContain("REMOVAL_STUCK:");
+            assertThat(site.diagnosis().page().get("findings").toString())
+                    .contains("code=REMOVAL_STUCK", "code=EM_SILENT");
+
+            site.run("{'command':'emHeartbeat','em':21}");
+            assertThat(site.health()).startsWith("WARN REMOVAL_STUCK");
+        }
+    }
+
+    @Test
+    void shouldGroupMissingSegmentsOnlyUnderWhatExplainsAllOfThem() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+            assertThat(site.health()).startsWith("WARN CHUNK_LOST").contains("causes SEGMENT_MISSING");
+
+            site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':2,'missingMoreLeft':0,"
+                    + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':4}");
+            assertThat(site.health()).contains("WARN SEGMENT_MISSING").doesNotContain("causes");
         }
     }
 
@@ -203,7 +235,7 @@ class AllStatesTest {
                 new Site(6, 500 * MIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
             site.report(2, 1, 2, 3, 4, 5, 6);
 
-            assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have room for an extent");
+            assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have space for an extent");
         }
     }
 
@@ -220,7 +252,8 @@ class AllStatesTest {
             assertThat(site.diagnosis().findings())
                     .filteredOn(finding -> finding.code() == HealthCode.POOL_FULL)
                     .singleElement()
-                    .satisfies(finding -> assertThat(finding.summary()).endsWith("too many of its chunks are away"))
+                    .satisfies(
+                            finding -> assertThat(finding.summary()).endsWith("too many of its chunks are unavailable"))
                     .satisfies(finding -> assertThat(finding.hint()).startsWith("the disks are not full: bring back"));
         }
     }

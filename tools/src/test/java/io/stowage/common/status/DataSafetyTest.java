@@ -107,7 +107,7 @@ class DataSafetyTest {
         site.run("{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':600000}");
         site.ask("{'tick':60000,'step':5000}");
         assertThat(status()).contains("not known: no current report from extent manager 21 (unresponsive)");
-        assertThat(health()).contains("SPREAD_UNKNOWN");
+        assertThat(health()).contains("WARN EM_SILENT", "causes SPREAD_UNKNOWN");
     }
 
     @Test

@@ -108,7 +108,7 @@ class DiagnosisTest {
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
                 .startsWith("ERROR REPORT_REFUSED: the reports of 1 extent manager are refused")
                 .contains("extent manager 7: has segments on chunk 4, which is not known", "--id CHUNK")
-                .contains("extent manager 7: runs, and its report is refused");
+                .contains("extent manager 7: is running, but its report is refused");
     }
 
     @Test
@@ -133,7 +133,7 @@ class DiagnosisTest {
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
                 .contains("ERROR SEGMENTS_GONE: 1 segment gone", "extent manager 7: 1 segment on chunk 2")
                 .contains("WARN SEGMENTS_STALE: 42 segments", "extent manager 7: 40 segments, most on chunk 3")
-                .contains("WARN SEGMENTS_UNKNOWN: 98 segments on the disks that no table knows, kept");
+                .contains("WARN SEGMENTS_UNKNOWN: 98 segments on the disks but in no extent table, not deleted");
     }
 
     @Test
@@ -145,9 +145,9 @@ class DiagnosisTest {
                         Level.WARN,
                         "pool default, CAPACITY, takes only 1 TiB of new data",
                         List.of(new Concern("pool", 1, "default, CAPACITY", "9 of 10 TiB usable, 90.0 %; 10 TiB raw")),
-                        "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows what further disks"
-                                + " would give. New nodes help in full only once 'stowage rebalance status' says that the pool is even. To come below 85 %, it needs about 602 GiB more of disks, or 512 GiB less"
-                                + " of data with its replicas"));
+                        "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks."
+                                + " New nodes are fully usable only once 'stowage rebalance status' shows the pool as even. To get below 85 %, it needs about 602 GiB more disk capacity, or 512 GiB less"
+                                + " data, including replicas"));
 
         seen.headroom = room(9 * TIB, 0);
         assertThat(seen.diagnosis().findings())
@@ -162,8 +162,8 @@ class DiagnosisTest {
 
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false)).isEqualTo("""
                 WARN REBUILD_IMPOSSIBLE: pool default, CAPACITY, could not rebuild all that may be lost
-                    pool 1 (default, CAPACITY): if chunk 1 is lost, about 25 % of it can be rebuilt; 3 TiB more on other nodes makes it all
-                    -> add chunks on further nodes, or free space; 'stowage status' shows what the free space suffices for""");
+                    pool 1 (default, CAPACITY): if chunk 1 is lost, about 25 % of it can be rebuilt; 3 TiB more on other nodes would allow a full rebuild
+                    -> add chunks on other nodes, or free space; 'stowage status' shows what can be rebuilt""");
     }
 
     @Test
@@ -199,7 +199,7 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
                 .contains(
-                        "SEGMENT_MISSING: 5 segments to be rebuilt; no extent manager has said that it rebuilds them");
+                        "SEGMENT_MISSING: 5 segments to be rebuilt; no extent manager has reported that it is rebuilding them");
     }
 
     @Test
@@ -208,7 +208,7 @@ class DiagnosisTest {
         seen.emsThatOweReports = List.of(7);
 
         assertThat(HealthCommand.text(seen.diagnosis(), 5, false))
-                .contains("1 chunk lost: what was there is not known")
+                .contains("1 chunk lost: the contents are not known")
                 .doesNotContain("chunk remove");
     }
 
@@ -224,9 +224,9 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly(
-                        "CHUNK_SILENT: 1 chunk silent, taken for lost in 1 min 0 s (2027-01-15T08:01:00Z)",
-                        "MASS_FAILURE: 2 chunks silent at once, taken for lost in 25 min 0 s (2027-01-15T08:25:00Z)",
-                        "MAINTENANCE: 1 chunk silent in maintenance, taken for lost only when told");
+                        "CHUNK_SILENT: 1 chunk unresponsive, declared lost in 1 min 0 s (2027-01-15T08:01:00Z)",
+                        "MASS_FAILURE: 2 chunks unresponsive at once, declared lost in 25 min 0 s (2027-01-15T08:25:00Z)",
+                        "MAINTENANCE: 1 chunk unresponsive in maintenance, declared lost only by an operator");
     }
 
     @Test
@@ -242,13 +242,13 @@ class DiagnosisTest {
                 List.of());
 
         assertThat(HealthCommand.text(seen.diagnosis(), 1, false)).isEqualTo("""
-                WARN CHUNK_FAULTY: 1 chunk with an error of its own
+                WARN CHUNK_FAULTY: 1 chunk reporting an error
                     chunk 3 (n1:10203)
-                    -> look at the log of the storage daemon, and at the disk; 'stowage chunk replace 3' if that fails
-                WARN CHUNK_ISOLATED: 2 chunks isolated: they get nothing new
+                    -> check the storage daemon's log and the disk; 'stowage chunk replace 3' if the disk is failing
+                WARN CHUNK_ISOLATED: 2 chunks isolated: they receive no new data
                     chunk 4 (n1:10204)
                     and 1 more; --all names them
-                    -> 'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' lets one back in""");
+                    -> 'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' ends the isolation""");
         assertThat(HealthCommand.text(seen.diagnosis(), Integer.MAX_VALUE, true))
                 .startsWith("\033[33mWARN\033[0m CHUNK_FAULTY")
                 .contains("chunk 5 (n1:10205)")
@@ -271,10 +271,10 @@ class DiagnosisTest {
         assertThat(ofMembers(5, 4).findings())
                 .containsExactly(Finding.of(
                         HealthCode.MEMBER_SILENT,
-                        "1 member of 5 not heard of; the cluster can lose 1 more",
+                        "1 member of 5 unresponsive; the cluster can lose 1 more",
                         List.of(Concern.of("member", 4, "host4:5710"))));
         assertThat(ofMembers(3, 2).findings().getFirst().summary())
-                .isEqualTo("1 member of 3 not heard of; the cluster stops if it loses one more");
+                .isEqualTo("1 member of 3 unresponsive; the cluster stops if it loses one more");
         assertThat(ofMembers(3, 1).level()).isEqualTo(Level.ERROR);
     }
 
@@ -288,7 +288,7 @@ class DiagnosisTest {
                 .map(finding -> finding.level() + " " + finding.text())
                 .containsExactly(
                         "error NO_ANSWER: no answer",
-                        "warn MEMBER_SILENT: 1 member of 3 not heard of; the cluster stops if it loses one more");
+                        "warn MEMBER_SILENT: 1 member of 3 unresponsive; the cluster stops if it loses one more");
     }
 
     @Test
@@ -301,9 +301,9 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly(
-                        "SEGMENT_MISSING: 1,302 segments to be rebuilt, 2 of extents that may lose no other one",
-                        "NETWORK_POOR: 3 nodes with a poor network, too many to be isolated: it is the network between them",
-                        "UPLINK_POOR: 12 nodes in racks that are fine inside, and hardly reached from outside");
+                        "SEGMENT_MISSING: 1,302 segments to be rebuilt, 2 of extents with no redundancy left",
+                        "NETWORK_POOR: 3 nodes with a degraded network, too many to isolate: the fault is in the network between them",
+                        "UPLINK_POOR: 12 nodes in racks that other racks can barely reach");
     }
 
     @Test
@@ -345,7 +345,7 @@ class DiagnosisTest {
         seen.clockApartMs = 90_000;
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
-                .containsExactly("CLOCKS_DIFFER: the time of the cluster and of this machine are 1 min 30 s apart");
+                .containsExactly("CLOCKS_DIFFER: the clocks of the cluster and of this machine are 1 min 30 s apart");
     }
 
     /** Not even ticks are written then. */

@@ -50,7 +50,7 @@ class MinSpreadTest {
     void shouldAskForAChunkAndNotForANode() {
         assertThat(loss())
                 .isEqualTo(
-                        "if a chunk is lost, it can be rebuilt only on a further chunk: extents have up to 3 segments,"
+                        "if a chunk is lost, it can be rebuilt only on an additional chunk: extents have up to 3 segments,"
                                 + " and each needs a chunk of its own");
     }
 

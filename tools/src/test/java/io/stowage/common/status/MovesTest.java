@@ -68,7 +68,7 @@ class MovesTest {
 
         assertThat(flat(site.health()))
                 .contains("BALANCE_STUCK", "nothing has moved for", "chunk 1 (n1:10201): 1 move refused");
-        assertThat(status()).contains("BLOCKED", "refused 1 move off n1: the chunks that should gain are too near");
+        assertThat(status()).contains("BLOCKED", "refused 1 move off n1: the destinations share a failure domain");
 
         site.run("{'command':'pauseRebalance','on':true}");
         assertThat(site.health()).isEqualTo("OK");
@@ -83,8 +83,9 @@ class MovesTest {
 
         pass(400);
 
-        assertThat(flat(site.health())).contains("BALANCE_STUCK", "extent manager 21: takes no moves, holds 1.5 TiB");
-        assertThat(status()).contains("NO_MOVERS", "not moved extent manager 21: takes no moves");
+        assertThat(flat(site.health()))
+                .contains("BALANCE_STUCK", "extent manager 21: does not support moves, holds 1.5 TiB");
+        assertThat(status()).contains("NO_MOVERS", "not moved extent manager 21: does not support moves");
     }
 
     @Test
@@ -124,14 +125,15 @@ class MovesTest {
         assertThat(site.health()).startsWith("WARN CHUNK_REMOVING");
         pass(310);
         assertThat(flat(site.health()))
-                .contains("REMOVAL_STUCK", "none moved for 5 min", "runs copies, and reports no progress");
+                .contains("REMOVAL_STUCK", "none moved for 5 min", "is copying, but reports no progress");
 
         heartbeat += ",'failingSegments':3,'failingChunk':4";
         version++;
         holds(60, 110, 110, 110, 110);
         assertThat(status())
                 .contains(
-                        "progress 40 GiB of 100 GiB moved", "extent manager 21 has copies that keep failing; its log");
+                        "progress 40 GiB of 100 GiB moved",
+                        "extent manager 21 has copies that keep failing; check its log");
     }
 
     @Test
@@ -141,9 +143,10 @@ class MovesTest {
         site.ask(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
 
         assertThat(flat(site.health()))
-                .contains("REMOVAL_STUCK", "extent manager 21 finds no room", "add a disk or a node");
+                .contains("REMOVAL_STUCK", "extent manager 21 finds no free space", "add a disk or a node");
         assertThat(status())
-                .contains("feasible no: the chunks that stay in pool default (CAPACITY tier) lack room for 990 GiB");
+                .contains(
+                        "feasible no: the chunks that stay in pool default (CAPACITY tier) lack free space for 990 GiB");
     }
 
     @Test
@@ -165,7 +168,7 @@ class MovesTest {
 
         assertThat(flat(site.health()))
                 .contains("REMOVAL_STUCK", "extent manager 21 waits to keep the spread", "end their maintenance");
-        assertThat(status()).contains("waits to keep the spread", "in maintenance, silent or starting");
+        assertThat(status()).contains("waits to keep the spread", "in maintenance, unresponsive or starting");
     }
 
     @Test

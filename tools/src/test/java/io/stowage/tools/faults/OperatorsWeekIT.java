@@ -106,7 +106,9 @@ class OperatorsWeekIT {
             store.daemons.remove(daemon);
 
             finding("CHUNK_SILENT", "");
-            assertThat(finding("SEGMENT_MISSING", "nobody rebuilds").get("hint").asString())
+            assertThat(finding("SEGMENT_MISSING", "nothing rebuilds")
+                            .get("hint")
+                            .asString())
                     .startsWith("start extent manager 1");
             store.restartVolumeService();
             follow(finding("CHUNK_LOST", "no segment is missing"), "node remove");

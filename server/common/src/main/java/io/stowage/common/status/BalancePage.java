@@ -233,7 +233,7 @@ public final class BalancePage {
                     case LOW, MEDIUM -> "locality and spread first, then balance";
                     case HIGH -> "spread first, then balance";
                     case VERY_HIGH -> "balance first";
-                    default -> "nothing is steered yet";
+                    default -> "no mode is set yet";
                 };
         return status.pools().stream().noneMatch(row -> row.tier() == Tier.PERFORMANCE)
                 ? List.of(migrate)

@@ -110,7 +110,7 @@ public final class DrainContract {
         if (feasibility() == Feasibility.NOT_KNOWN) {
             return "not known";
         }
-        return lack.isPresent() ? "without end, until there is room" : MoveWords.range(soonestMs(), latestMs());
+        return lack.isPresent() ? "blocked until there is free space" : MoveWords.range(soonestMs(), latestMs());
     }
 
     /** What an operator should know although it is feasible. */
@@ -235,13 +235,13 @@ public final class DrainContract {
                     + " would be left with " + Text.count(row.places(), isByNode ? "node" : "chunk")
                     + "; first add a disk"
                     + (isByNode ? " on a node that is not one of these" : "")
-                    + ", bring back what is silent, or end a maintenance";
+                    + ", bring back unresponsive chunks, or end a maintenance";
         }
-        return "the chunks that stay in " + where + " lack room for " + Text.bytes(row.missingBytes())
+        return "the chunks that stay in " + where + " lack free space for " + Text.bytes(row.missingBytes())
                 + "; first add disks, or delete data"
                 + (isByNode && row.places() == row.widest()
                         ? ". Each of its " + row.places()
-                                + " nodes must hold a segment of every extent, so add them to the smallest, or on a further node"
+                                + " nodes must hold a segment of every extent, so add them to the smallest, or on an additional node"
                         : "");
     }
 

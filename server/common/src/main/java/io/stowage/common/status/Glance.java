@@ -70,20 +70,17 @@ public final class Glance {
         final boolean isRefusing =
                 ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
         final Optional<PoolSafety> safety = seen.safety().pool(row.pool(), row.tier());
-        final List<String> room = new ArrayList<>(List.of(fill.usable(), fill.raw()));
-        if (isRefusing) {
-            room.addFirst(StatusPage.REFUSING);
-        } else if (row.newBytes() == 0) {
-            room.addFirst(PoolRoom.taken(row));
-        }
+        final List<String> room = new ArrayList<>(List.of(isRefusing ? StatusPage.REFUSING : PoolRoom.taken(row)));
         seen.thinRoom(row).ifPresent(thin -> room.add("but " + thin.taken() + ": " + thin.why()));
+        room.add(fill.usable());
+        room.add(fill.raw());
         return Json.object(
                 "name",
                 row.name(),
                 "tier",
                 row.tier(),
-                "newBytes",
-                isRefusing ? 0 : row.newBytes(),
+                "userData",
+                isRefusing ? FreeSpace.NONE : FreeSpace.of(row, seen),
                 "fill",
                 fill.json(),
                 "room",

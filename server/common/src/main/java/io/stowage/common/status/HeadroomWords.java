@@ -14,21 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** What the free space of a pool could rebuild, and what it still takes, in words. None of this says what the data survives. */
 public final class HeadroomWords {
-    private static final String INDENT = "          ";
 
     private HeadroomWords() {}
 
-    /** The lines of the status on one tier of a pool, without their head.
+    /**
+     * The raw bytes that new data may still take.
      *
-     * @param loss          the worst one; null: the server is too old to tell.
-     * @param isMore        whether something is lost or silent already.
-     * @param isUnprotected whether some extent there survives no failure.
+     * @param loss the worst one; null: the server is too old to report it.
      */
-    static List<String> of(
-            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
-        final List<String> lines = new ArrayList<>(rebuild(row, loss, isMore, isUnprotected));
-        lines.add(loss == null ? kept(row) : PoolRoom.taken(row));
-        return lines;
+    static String rawFree(final HeadroomRow row, final @Nullable WorstLoss loss) {
+        return loss == null ? kept(row) : PoolRoom.taken(row);
     }
 
     /** What the free space could rebuild, and what would become of the worst loss where not all of it can be rebuilt. */
@@ -40,7 +35,7 @@ public final class HeadroomWords {
                 seen.safety().isUnprotected(row));
     }
 
-    private static List<String> rebuild(
+    static List<String> rebuild(
             final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
         if (row.allocatedBytes() == 0) {
             return List.of("nothing is stored yet");
@@ -52,13 +47,11 @@ public final class HeadroomWords {
         return PoolRoom.isLosable(row) ? List.of(losable, loss.text(isMore)) : List.of(loss.text(isMore));
     }
 
-    /** How many extents fit, and what room of a host has no partners. */
+    /** The free space of a node that other nodes cannot match; empty if there is none. */
     static String stranded(final UsableRoomRow row, final String node) {
-        final String fitting = INDENT + Text.count(row.extentsOfThree(), "extent") + " of 3 replicas fit, or "
-                + Text.count(row.extentsOfTwo()) + " of 2";
         return row.strandedNode() == 0
-                ? fitting
-                : fitting + "; " + Text.bytes(row.strandedThere()) + " on " + node + " cannot be used: it takes "
+                ? ""
+                : Text.bytes(row.strandedThere()) + " on " + node + " cannot be used: that needs "
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
@@ -82,10 +75,10 @@ public final class HeadroomWords {
                     + join(ways) + inTurn(row.losableChunks());
         }
         if (row.chunks() == 0) {
-            return "no chunk takes segments: nothing that is lost can be rebuilt";
+            return "no chunk accepts segments, so nothing can be rebuilt";
         }
         if (row.chunks() == 1) {
-            return "one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere";
+            return "only one chunk accepts segments, so its data cannot be rebuilt elsewhere";
         }
         return isUnprotected
                 ? "free space cannot restore extents that survive no failure"
@@ -125,7 +118,7 @@ public final class HeadroomWords {
 
     /** Of a server that keeps the whole room of a domain, or nothing. */
     private static String kept(final HeadroomRow row) {
-        final String left = "new data may still take " + Text.bytes(row.newBytes());
+        final String left = Text.bytes(row.newBytes()) + " raw for new data";
         if (row.kept() != FailureDomain.NONE) {
             return "kept for a rebuild of the largest " + name(row.kept()) + ": " + Text.bytes(row.keptBytes()) + "; "
                     + left;

@@ -112,7 +112,7 @@ public final class Holdouts {
             parts.add(Text.bytes(row.reservedBytes()) + " reserved");
         }
         blockers.find(row.em(), row.segments() > 0)
-                .ifPresent(blocker -> parts.add(blocker.detail().replace("has been silent", "silent")));
+                .ifPresent(blocker -> parts.add(blocker.detail().replace("has been unresponsive", "unresponsive")));
         return row.em() + " (" + String.join(", ", parts) + ')';
     }
 

@@ -142,7 +142,7 @@ public record Recovery(
             lines.add("lost      " + Text.count(unrecoverable(), "segment")
                     + " cannot be rebuilt from what is left, unless LOST chunks come back");
         }
-        silent().forEach(row -> lines.add("silent    extent manager " + row.em() + ", for "
+        silent().forEach(row -> lines.add("blocked   extent manager " + row.em() + ", unresponsive for "
                 + Text.duration(row.silentMs()) + ": " + whatItHoldsUp(row)));
         if (missing() > 0) {
             lines.add("time left " + timeLeft());
@@ -178,45 +178,45 @@ public record Recovery(
             parts.add("the slots of its "
                     + (repositions == 0 ? "sinks and elevates" : Text.count(repositions, "reposition")) + " come back "
                     + (row.slotsBackInMs() < 0
-                            ? "only with it, with level 3 of the rules, or by 'stowage em remove " + row.em()
-                                    + "' if it is gone for good"
+                            ? "only when it returns, at feature level 3, or with 'stowage em remove " + row.em()
+                                    + "' if it is permanently gone"
                             : "in " + Text.duration(row.slotsBackInMs())));
         }
         known.absent().stream()
                 .filter(em -> em.em() == row.em())
-                .forEach(em -> parts.add("nobody rebuilds its " + Text.count(em.segments(), "missing segment")));
-        return parts.isEmpty() ? "nobody would rebuild its segments" : String.join("; ", parts);
+                .forEach(em -> parts.add("nothing rebuilds its " + Text.count(em.segments(), "missing segment")));
+        return parts.isEmpty() ? "its segments would not be rebuilt" : String.join("; ", parts);
     }
 
     String missingByRedundancy() {
         final List<String> parts = new ArrayList<>();
-        add(parts, sum(RecoveryRow::missingAtRisk), "may lose no other one");
-        add(parts, sum(RecoveryRow::missingOneLeft), "may lose one more");
-        add(parts, sum(RecoveryRow::missingMoreLeft), "may lose several more");
+        add(parts, sum(RecoveryRow::missingAtRisk), "with no redundancy left");
+        add(parts, sum(RecoveryRow::missingOneLeft), "that survive one more loss");
+        add(parts, sum(RecoveryRow::missingMoreLeft), "that survive several more losses");
         return Text.count(missing(), "segment") + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
     }
 
     private static void add(final List<String> parts, final long count, final String extents) {
         if (count > 0) {
-            parts.add(Text.count(count) + " of extents that " + extents);
+            parts.add(Text.count(count) + " of extents " + extents);
         }
     }
 
     String timeLeft() {
         if (sum(RecoveryRow::waitingForSpace) >= Math.max(1, sum(RecoveryRow::missing))) {
-            return "without end: all of them wait for space, a separate domain or a chunk to read from";
+            return "blocked: all of them wait for space, a separate domain or a chunk to read from";
         }
         if (slots == 0) {
-            return "without end: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
+            return "blocked: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
         }
         if (!known.absent().isEmpty()) {
-            return "not known while an extent manager is silent";
+            return "not known while an extent manager is unresponsive";
         }
         if (sum(RecoveryRow::missing) == 0) {
-            return "not known before an extent manager begins";
+            return "not known until an extent manager starts rebuilding";
         }
         return steering.repositionMs() == 0
-                ? "not known before the first reposition has ended"
+                ? "not known until the first reposition has finished"
                 : Text.duration(leastMs()) + " to " + Text.duration(mostMs());
     }
 

@@ -18,6 +18,7 @@ import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.Problem;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.SurvivalWords;
 import java.time.Instant;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The health and space of a cluster, as {@code stowage status} and the console show them. */
 public final class StatusPage {
-    static final String REFUSING = "none is given out until the server's own disk has room again";
+    static final String REFUSING = "no space is granted until the server's own disk has free space again";
 
     private static final int BAR_WIDTH = 30;
     private static final int WIDTH = 80;
@@ -113,33 +114,22 @@ public final class StatusPage {
                         + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
                         + (s.topologyStable()
                                 ? ""
-                                : "; changed lately (no fault: balance, spread repair and new capabilities of daemons wait for it to settle)"));
+                                : "; changed recently (not a fault: balance, spread repair and new capabilities of daemons wait for it to settle)"));
         lines.add("clients   " + Text.count(s.ems(), "extent manager"));
+        if (fullDisk != null) {
+            lines.add("free      "
+                    + (isRefusing ? REFUSING : "space is granted only until the members' own disks are full"));
+        }
+        addFreeSpace(lines, seen, headroom, stranded);
         addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
         if (s.performanceBytes() > 0) {
             addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
         }
         addSurvival(lines, seen.safety());
-        if (fullDisk != null) {
-            lines.add(
-                    isRefusing
-                            ? "room      " + REFUSING
-                            : "room      is given out only while the members' own disks last");
-        }
-        for (int i = 0; i < headroom.size(); i++) {
-            final HeadroomRow row = headroom.get(i);
-            final List<String> rebuild = HeadroomWords.of(
-                    row,
-                    seen.worstLoss(row),
-                    seen.hasUnreachableChunks(),
-                    seen.safety().isUnprotected(row));
+        for (final HeadroomRow row : headroom) {
+            final List<String> rebuild = HeadroomWords.rebuild(row, seen);
             lines.add("rebuild   " + label(row.name(), row.tier(), headroom.size()) + rebuild.getFirst());
             rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(HEAD) + line));
-            seen.thinRoom(row)
-                    .ifPresent(thin -> lines.add(" ".repeat(HEAD) + "but " + thin.taken() + ": " + thin.why()));
-            if (i < stranded.size() && !stranded.get(i).isEmpty()) {
-                lines.add(stranded.get(i));
-            }
         }
         for (final BalanceRow row : balancing(seen)) {
             lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "")
@@ -153,10 +143,29 @@ public final class StatusPage {
         }
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));
-        lines.add("rules     " + rules(rules));
+        lines.add("features  " + rules(rules));
         return lines.stream()
                 .map(line -> Text.wrap(line.substring(0, HEAD), line.substring(HEAD), WIDTH))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** User data first, raw bytes second. */
+    private static void addFreeSpace(
+            final List<String> lines,
+            final Observation seen,
+            final List<HeadroomRow> headroom,
+            final List<String> stranded) {
+        final String indent = " ".repeat(HEAD);
+        for (int i = 0; i < headroom.size(); i++) {
+            final HeadroomRow row = headroom.get(i);
+            lines.add("free      " + label(row.name(), row.tier(), headroom.size())
+                    + FreeSpace.of(row, seen).text());
+            lines.add(indent + HeadroomWords.rawFree(row, seen.worstLoss(row)));
+            seen.thinRoom(row).ifPresent(thin -> lines.add(indent + "but " + thin.taken() + ": " + thin.why()));
+            if (i < stranded.size() && !stranded.get(i).isEmpty()) {
+                lines.add(indent + stranded.get(i));
+            }
+        }
     }
 
     private static void addSurvival(final List<String> lines, final DataSafety safety) {
@@ -198,16 +207,23 @@ public final class StatusPage {
         } else {
             held = "held by "
                     + rules.heldBy().stream().map(place -> "member " + place).collect(Collectors.joining(", "))
-                    + " (an older program, or upgrade.level = hold)";
+                    + " (an older version, or upgrade.level = hold)";
         }
-        return level + "; this version knows level " + rules.newestLevel() + ", " + held;
+        return level + "; this version supports level " + rules.newestLevel() + ", " + held;
     }
 
-    /** The level, and each finding in a line of its own; 'health' tells the rest. */
+    /** The level, and each problem in a line of its own; 'health' tells the rest. */
     static void addHealth(final List<String> lines, final Diagnosis diagnosis) {
         lines.add("health    " + diagnosis.level()
-                + (diagnosis.findings().isEmpty() ? "" : "; 'stowage health' tells whom it concerns and what helps"));
-        diagnosis.findings().forEach(finding -> lines.add("          " + finding.text()));
+                + (diagnosis.findings().isEmpty() ? "" : "; 'stowage health' shows details and next steps"));
+        for (final Problem problem : diagnosis.problems()) {
+            lines.add("          " + problem.cause().text()
+                    + (problem.consequences().isEmpty()
+                            ? ""
+                            : problem.consequences().stream()
+                                    .map(finding -> finding.code().name())
+                                    .collect(Collectors.joining(", ", " (causes ", ")"))));
+        }
     }
 
     private static Fill fill(final Observation seen, final Tier tier) {

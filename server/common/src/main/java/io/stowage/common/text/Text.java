@@ -17,10 +17,11 @@ public final class Text extends Figures {
         final StringBuilder lines = new StringBuilder(lead);
         // A figure and its unit stay together.
         String rest = UNIT.matcher(text).replaceAll("$1" + NO_BREAK + "$2");
-        while (rest.length() > room) {
-            final int blank = rest.lastIndexOf(' ', room);
-            lines.append(rest, 0, blank < 0 ? room : blank).append('\n').append(" ".repeat(lead.length()));
-            rest = rest.substring(blank < 0 ? room : blank + 1);
+        while (DisplayWidth.of(rest) > room) {
+            final int end = Math.max(DisplayWidth.fitting(rest, room), rest.offsetByCodePoints(0, 1));
+            final int blank = rest.lastIndexOf(' ', end);
+            lines.append(rest, 0, blank < 0 ? end : blank).append('\n').append(" ".repeat(lead.length()));
+            rest = rest.substring(blank < 0 ? end : blank + 1);
         }
         return lines.append(rest).toString().replace(NO_BREAK, ' ');
     }

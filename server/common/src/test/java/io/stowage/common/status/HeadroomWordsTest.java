@@ -13,8 +13,10 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.WorstLoss;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,7 +95,7 @@ class HeadroomWordsTest {
     }
 
     private List<String> words(final LossRow loss, final boolean isMore) {
-        return HeadroomWords.of(room(), new WorstLoss(room(), loss, fleet(nodes), true), isMore, false);
+        return statusLines(room(), new WorstLoss(room(), loss, fleet(nodes), true), isMore, false);
     }
 
     @Test
@@ -101,7 +103,7 @@ class HeadroomWordsTest {
         assertThat(words(loss(500, 500, 0), false))
                 .containsExactly(
                         "free space suffices for 1 rack, 1 node or 1 chunk",
-                        "new data may still take 1.6 TiB; the rest is left for rebuilds");
+                        "1.6 TiB raw for new data; the rest is reserved for rebuilds");
     }
 
     @Test
@@ -112,11 +114,11 @@ class HeadroomWordsTest {
 
         assertThat(words(loss(890, 300, 590), false))
                 .containsExactly(
-                        "if chunk 3 (n3:10201) is lost, about 33 % of it can be rebuilt; 590 GiB more on other nodes makes it all",
-                        "new data may still take 40 GiB; the rest is left for rebuilds");
+                        "if chunk 3 (n3:10201) is lost, about 33 % of it can be rebuilt; 590 GiB more on other nodes would allow a full rebuild",
+                        "40 GiB raw for new data; the rest is reserved for rebuilds");
         assertThat(words(loss(890, 0, 990), true).getFirst())
                 .isEqualTo(
-                        "if chunk 3 (n3:10201) is lost too, nothing of it can be rebuilt; 990 GiB more on other nodes makes it all");
+                        "if chunk 3 (n3:10201) is lost too, nothing of it can be rebuilt; 990 GiB more on other nodes would allow a full rebuild");
     }
 
     /** A chunk may be lost, and what the operator asked for may not. */
@@ -129,7 +131,7 @@ class HeadroomWordsTest {
                 .startsWith(
                         "free space suffices for 1 rack, 1 node or 1 chunk",
                         "if " + name
-                                + " is lost, about 50 % of it can be rebuilt; 450 GiB more on other nodes makes it all");
+                                + " is lost, about 50 % of it can be rebuilt; 450 GiB more on other nodes would allow a full rebuild");
     }
 
     @Test
@@ -142,11 +144,11 @@ class HeadroomWordsTest {
 
         assertThat(words(loss(500, 0, 1_500), false))
                 .containsExactly(
-                        "if a chunk is lost, it can be rebuilt only on a further node: extents have up to 3 segments, and each needs a node of its own",
-                        "new data may still take 1.3 TiB");
+                        "if a chunk is lost, it can be rebuilt only on an additional node: extents have up to 3 segments, and each needs a node of its own",
+                        "1.3 TiB raw for new data");
         // Of four nodes one is lost: what it held is rebuilt on the three others.
         assertThat(words(loss(500, 0, 500), true).getFirst())
-                .startsWith("if a chunk is lost too, it can be rebuilt only on a further node: ");
+                .startsWith("if a chunk is lost too, it can be rebuilt only on an additional node: ");
     }
 
     @Test
@@ -155,7 +157,7 @@ class HeadroomWordsTest {
         losable = 0;
 
         assertThat(words(loss(1_000, 0, 2_000, FailureDomain.RACK), false).getFirst())
-                .startsWith("if rack r3 of zone z1 is lost, it can be rebuilt only on a further node: ");
+                .startsWith("if rack r3 of zone z1 is lost, it can be rebuilt only on an additional node: ");
     }
 
     /** The other chunks of its node take what a lost one held, and other nodes cannot. */
@@ -166,7 +168,7 @@ class HeadroomWordsTest {
 
         assertThat(words(loss(800, 190, 610), false).getFirst())
                 .isEqualTo(
-                        "if chunk 3 (n3:10201) is lost, about 23 % of it can be rebuilt; 610 GiB more on its node, or a further node, makes it all");
+                        "if chunk 3 (n3:10201) is lost, about 23 % of it can be rebuilt; 610 GiB more on its node, or an additional node, would allow a full rebuild");
     }
 
     @Test
@@ -174,11 +176,11 @@ class HeadroomWordsTest {
         allocatedGib = 3_600;
         newGib = 0;
         assertThat(words(loss(900, 900, 0), false).getLast())
-                .isEqualTo("new data is refused: the rest is left for rebuilds");
+                .isEqualTo("new data is refused: the rest is reserved for rebuilds");
 
         keptGib = 0;
         assertThat(words(loss(900, 900, 0), false).getLast())
-                .isEqualTo("new data is refused: too few nodes have room for an extent");
+                .isEqualTo("new data is refused: too few nodes have space for an extent");
     }
 
     @Test
@@ -188,7 +190,7 @@ class HeadroomWordsTest {
         keptGib = 0;
 
         assertThat(words(loss(500, 500, 0), false).getLast())
-                .isEqualTo("new data may still take 1.8 TiB; nothing is left for rebuilds (REBUILD_HEADROOM is NONE)");
+                .isEqualTo("1.8 TiB raw for new data; nothing is reserved for rebuilds (REBUILD_HEADROOM is NONE)");
     }
 
     @Test
@@ -198,7 +200,7 @@ class HeadroomWordsTest {
         allocatedGib = 500;
 
         assertThat(words(loss(500, 0, 500), false).getFirst())
-                .isEqualTo("one chunk alone takes segments: what is lost there cannot be rebuilt elsewhere");
+                .isEqualTo("only one chunk accepts segments, so its data cannot be rebuilt elsewhere");
     }
 
     @Test
@@ -210,9 +212,16 @@ class HeadroomWordsTest {
 
     @Test
     void shouldSayWhatAnOlderServerKeeps() {
-        assertThat(HeadroomWords.of(room(), null, false, false))
+        assertThat(statusLines(room(), null, false, false))
                 .containsExactly(
                         "free space suffices for 1 rack, 1 node or 1 chunk",
-                        "kept for a rebuild of the largest chunk: 200 GiB; new data may still take 1.6 TiB");
+                        "kept for a rebuild of the largest chunk: 200 GiB; 1.6 TiB raw for new data");
+    }
+
+    private static List<String> statusLines(
+            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isMore, final boolean isUnprotected) {
+        final List<String> lines = new ArrayList<>(HeadroomWords.rebuild(row, loss, isMore, isUnprotected));
+        lines.add(HeadroomWords.rawFree(row, loss));
+        return lines;
     }
 }

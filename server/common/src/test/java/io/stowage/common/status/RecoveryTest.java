@@ -29,7 +29,7 @@ class RecoveryTest {
                 160);
 
         assertThat(recovery.page(WELL).text(Look.PLAIN)).isEqualTo("""
-                        missing   1,000 segments: 3 of extents that may lose no other one, 997 of extents that may lose one more
+                        missing   1,000 segments: 3 of extents with no redundancy left, 997 of extents that survive one more loss
                         running   80 repositions, 2.0 s each on average; 160 of 200 slots taken
                         waiting   860 for a free slot, 7 for space, a separate domain or a chunk to read from
                         time left 20 s to 26 s""");
@@ -40,7 +40,7 @@ class RecoveryTest {
         final Recovery recovery =
                 recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 0, 5, 10, 0, 0)), List.of(), RUNNING, 200, 0);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN)).contains("time left without end");
+        assertThat(recovery.page(WELL).text(Look.PLAIN)).contains("time left blocked");
     }
 
     @Test
@@ -59,8 +59,8 @@ class RecoveryTest {
 
         assertThat(recovery.page(WELL).text(Look.PLAIN)).endsWith("""
                         lost      2 segments cannot be rebuilt from what is left, unless LOST chunks come back
-                        silent    extent manager 1, for 50 s: the slots of its 4 repositions come back in 1 min 40 s; nobody rebuilds its 40 missing segments
-                        time left not known while an extent manager is silent""");
+                        blocked   extent manager 1, unresponsive for 50 s: the slots of its 4 repositions come back in 1 min 40 s; nothing rebuilds its 40 missing segments
+                        time left not known while an extent manager is unresponsive""");
     }
 
     @Test
@@ -68,8 +68,7 @@ class RecoveryTest {
         final Recovery recovery =
                 recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 5, 0, 10, 0, 0)), List.of(), RUNNING, 0, 0);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN))
-                .contains("time left without end: REPOSITION_LIMIT_PER_CHUNK is 0");
+        assertThat(recovery.page(WELL).text(Look.PLAIN)).contains("time left blocked: REPOSITION_LIMIT_PER_CHUNK is 0");
     }
 
     @Test

@@ -9,6 +9,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TextTest {
     @Test
+    void shouldWrapWideCharactersByTheirColumns() {
+        assertThat(Text.wrap("> ", "東京 大阪 名古屋市中区", 11)).isEqualTo("> 東京 大阪\n  名古屋市\n  中区");
+    }
+
+    @Test
     void shouldBreakLinesAtBlanksButNotBeforeAUnitAndCutWhatIsTooLong() {
         assertThat(Text.wrap("> ", "only 12 GiB of abcdefghijkl", 12))
                 .isEqualTo("> only\n  12 GiB of\n  abcdefghij\n  kl");

@@ -1,0 +1,51 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Observation;
+import java.util.List;
+
+/**
+ * The free space of one tier of a pool as user data, like Ceph's MAX AVAIL: whole thick extents that the engine would grant, rounded down.
+ *
+ * @param amount     as in {@code 23 GiB}.
+ * @param redundancy as in {@code at 3 replicas, or 34.5 GiB at 2}; without a figure, the reason.
+ */
+public record FreeSpace(String amount, String redundancy) {
+    static final FreeSpace NONE = new FreeSpace("none", "");
+
+    static FreeSpace of(final HeadroomRow row, final Observation seen) {
+        if (!seen.emsThatOweReports().isEmpty()) {
+            return new FreeSpace("not known", "until all extent managers have reported");
+        }
+        return of(row, seen.usable(), seen.extent().bytes());
+    }
+
+    private static FreeSpace of(final HeadroomRow row, final List<UsableRoomRow> usable, final long extentBytes) {
+        return usable.stream()
+                .filter(fit -> fit.pool() == row.pool() && fit.tier() == row.tier())
+                .findFirst()
+                .map(fit -> new FreeSpace(
+                        userData(row, fit.extentsOfThree(), 3, extentBytes),
+                        "at 3 replicas, or " + userData(row, fit.extentsOfTwo(), 2, extentBytes) + " at 2"))
+                .orElse(new FreeSpace("not known", "as user data: the server is too old"));
+    }
+
+    private static String userData(
+            final HeadroomRow row, final long extents, final int replicas, final long extentBytes) {
+        return roundedDown(Math.min(extents, row.newBytes() / replicas / Math.max(1, extentBytes)) * extentBytes);
+    }
+
+    /** Sizes are printed to the nearest tenth of their unit, and from 100 units on to the nearest unit. */
+    static String roundedDown(final long bytes) {
+        final long unit = 1L << ((63 - Long.numberOfLeadingZeros(bytes | 1)) / 10 * 10);
+        final long whole = bytes / unit;
+        final double tenths = whole >= 100 ? 0 : Math.floor(10.0 * (bytes % unit) / unit);
+        return Text.bytes(whole * unit + (long) (tenths * unit / 10));
+    }
+
+    String text() {
+        return amount + ' ' + redundancy;
+    }
+}
