@@ -179,8 +179,8 @@ public final class DrainContract {
             lines.add("time", row.leftBytes() == 0 ? "" : MoveWords.range(row.soonestMs(), row.latestMs()))
                     .add(
                             "then",
-                            "the fullest chunk is an estimated " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " full; "
-                                    + losable(row))
+                            "the fullest chunk is an estimated " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM)
+                                    + " full; " + losable(row))
                     .add("spread", row.lessSpread() ? lessSpread(row) : "");
         }
     }
