@@ -76,7 +76,7 @@ final class ResponseChannel {
             return CommonContext.UDP_CHANNEL + "?endpoint=" + new HostPort(address, 0);
         } catch (final SocketException noRoute) {
             throw new StowageException("no route to " + server.getHostString() + ":" + server.getPort() + " ("
-                    + noRoute.getMessage() + "); check the address, or tell a responseChannel");
+                    + noRoute.getMessage() + "); check the address, or set a responseChannel");
         }
     }
 }

@@ -42,8 +42,8 @@ class ClusterMembersTest {
                 "cluster:0=a:x             | '0=a:x' has a port that is no number from 1 to 65535",
                 "cluster:0=a:65536         | '0=a:65536' has a port that is no number from 1 to 65535",
                 "cluster:0=:1              | '0=:1' has no host",
-                "cluster:0=fd00::1:1       | '0=fd00::1:1' has a host that is neither a name nor an address (IPv6 stands in brackets)",
-                "cluster:0=a b:1           | '0=a b:1' has a host that is neither a name nor an address (IPv6 stands in brackets)",
+                "cluster:0=fd00::1:1       | '0=fd00::1:1' has a host that is neither a name nor an address (write IPv6 in brackets)",
+                "cluster:0=a b:1           | '0=a b:1' has a host that is neither a name nor an address (write IPv6 in brackets)",
                 "cluster:0=a:1,0=b:1       | two members have the id 0",
                 "cluster:0=a:1,1=a:1       | two members are at a:1",
             })

@@ -79,7 +79,7 @@
       <validValue name="REPORTS_OWED" description="Extent managers owe reports, so nobody knows how full the chunks are">6</validValue>
       <validValue name="NO_SLOTS" description="MOVE_SLOTS_PER_CHUNK or REPOSITION_LIMIT_PER_CHUNK is 0">7</validValue>
       <validValue name="NO_MOVERS" description="No extent manager that holds data has a session and takes moves">8</validValue>
-      <validValue name="CHUNKS_UNUSABLE" description="The chunks that should give or gain are silent, isolated or report an error">9</validValue>
+      <validValue name="CHUNKS_UNUSABLE" description="The chunks that should give or gain are unresponsive, isolated or report an error">9</validValue>
       <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
       <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first. Clients before version 0.4 get STARTING">11</validValue>
       <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first. Clients before version 0.4 get STARTING">12</validValue>
@@ -160,12 +160,12 @@
       <validValue name="INITIALIZING" description="Registered a moment ago, and no keepalive yet">0</validValue>
       <validValue name="HEALTHY" description="Keeps alive">1</validValue>
       <validValue name="WARNING" description="Keeps alive and reports an error itself">2</validValue>
-      <validValue name="DISCONNECTED" description="Silent for the session timeout">3</validValue>
-      <validValue name="LOST" description="Silent for the recover delay: its segments count as missing">4</validValue>
+      <validValue name="DISCONNECTED" description="Unresponsive for the session timeout">3</validValue>
+      <validValue name="LOST" description="Unresponsive for the recover delay: its segments count as missing">4</validValue>
     </enum>
-    <enum name="SilenceHold" encodingType="uint8" sinceVersion="2" description="Why a silent chunk is not taken for lost after the usual delay">
-      <validValue name="NONE" description="It is: the delay runs, or nobody is silent">0</validValue>
-      <validValue name="MASS_FAILURE" description="Many chunks of several nodes are silent at once (below level 3 of the rules also of one): that is the network or the power, which is waited for">1</validValue>
+    <enum name="SilenceHold" encodingType="uint8" sinceVersion="2" description="Why an unresponsive chunk is not taken for lost after the usual delay">
+      <validValue name="NONE" description="It is: the delay runs, or the chunk is responsive">0</validValue>
+      <validValue name="MASS_FAILURE" description="Many chunks of several nodes are unresponsive at once (below feature level 3 also of one): that is the network or the power, which is waited for">1</validValue>
       <validValue name="MAINTENANCE" description="Its node is in maintenance">2</validValue>
     </enum>
     <enum name="TroubleKind" encodingType="uint8" sinceVersion="3" description="What a chunk or an extent manager cannot settle by itself">
@@ -175,15 +175,15 @@
       <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
       <validValue name="NODE_NEEDED" description="A node has a poor network, and is not isolated because it cannot be spared">4</validValue>
       <validValue name="STATE_RESTORED" description="The state is from a backup or copy, and not all have spoken since; expected: chunks whose last keepalive is not after this time, ms, were not heard; found: extent managers that have not reported">5</validValue>
-      <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; told as far as the reply has room">6</validValue>
-      <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set where it stands alone; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
+      <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; listed as far as the reply has space">6</validValue>
+      <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
       <validValue name="NO_SECRETS" description="The host has no secrets, and its machine several users. Found: how many">9</validValue>
       <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with most">10</validValue>
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
       <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
-      <validValue name="CERTIFICATE_ENDS" description="The certificate of the host's door for TLS ends soon, or has. Found: ms until then; negative: since">14</validValue>
+      <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Found: ms until then; negative: since">14</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -191,7 +191,7 @@
       <validValue name="SUBHEALTH" description="Its network is poor">2</validValue>
     </enum>
     <enum name="MigrateStrategy" encodingType="uint8" description="What to migrate first, by the load of the cluster">
-      <validValue name="NOT_ALLOWED" description="Nothing is steered: below level 3 of the rules, and before the first tick">0</validValue>
+      <validValue name="NOT_ALLOWED" description="Nothing is steered: below feature level 3, and before the first tick">0</validValue>
       <validValue name="LOW" description="Below 60 % full: locality and topology first, then balance">1</validValue>
       <validValue name="MEDIUM" description="From 60 %: locality and topology first, then balance">2</validValue>
       <validValue name="HIGH" description="From 75 %: balance first">3</validValue>
@@ -213,7 +213,7 @@
       <validValue name="NONE" description="Nothing">0</validValue>
       <validValue name="CHUNK" description="A chunk">1</validValue>
       <validValue name="NODE" description="A node with all its chunks">2</validValue>
-      <validValue name="BRICK" description="A chassis of nodes; a node that has none stands for itself">3</validValue>
+      <validValue name="BRICK" description="A chassis of nodes; a node without one counts as its own">3</validValue>
       <validValue name="RACK" description="A rack">4</validValue>
     </enum>
     <enum name="ResultCode" encodingType="uint8" description="How a command ended">
@@ -239,7 +239,7 @@
       <validValue name="CAPABILITY_MISSING" description="The software lacks an enabled capability">19</validValue>
       <validValue name="BUSY" description="Cannot be taken now (disk nearly full, a named limit reached); retry later">20</validValue>
     </enum>
-    <enum name="Reason" encodingType="uint16" description="What stands behind a result code; the numbers expected and found of the reply give the figures">
+    <enum name="Reason" encodingType="uint16" description="The reason for a result code; the numbers expected and found of the reply give the figures">
       <validValue name="NONE" description="The result code says all">0</validValue>
       <validValue name="TRUNCATED" description="The message is shorter than its lengths say; expected and found: bytes">1</validValue>
       <validValue name="UNKNOWN_TEMPLATE" description="No such command; found: template id">2</validValue>
@@ -290,7 +290,7 @@
       <validValue name="TOO_MANY_SESSIONS" description="expected: the limit">47</validValue>
       <validValue name="ALREADY_STARTED" description="The cluster was started before; its UUID cannot change">48</validValue>
       <validValue name="CHUNK_REMOVED" description="The chunk was removed; register it again">49</validValue>
-      <validValue name="NOT_DISCONNECTED" description="Only a chunk that is silent can be declared lost; expected and found: health">51</validValue>
+      <validValue name="NOT_DISCONNECTED" description="Only a chunk that is unresponsive can be declared lost; expected and found: health">51</validValue>
       <validValue name="SESSION_SUPERSEDED" description="The sender speaks over a newer session; expected: the newer session, found: the one used. Two processes may claim one id and incarnation">52</validValue>
       <validValue name="REPORTS_MISSING" description="The state was started afresh and extent managers still owe a report; expected: extent managers known, found: how many owe one">53</validValue>
       <validValue name="NOT_EMPTY" description="Only an empty state can be started afresh; found: chunks and extent managers there">54</validValue>
@@ -306,24 +306,24 @@
       <validValue name="TOO_MANY_MOVES" description="A list may move fewer than half of the members, so that the others go on; expected: the limit, found: members that it moves">65</validValue>
       <validValue name="NAME_NOT_MOVABLE" description="The configuration of the cluster has an address in place of the member's name, or a name that it shares with another member: it cannot lead elsewhere; found: the member">66</validValue>
       <validValue name="BAD_HOST" description="A host is neither a name nor an address, or has a port; found: the member">67</validValue>
-      <validValue name="NO_MEMBERS" description="The server stands alone: it has no members">68</validValue>
+      <validValue name="NO_MEMBERS" description="The server is standalone: it has no members">68</validValue>
       <validValue name="SIMILAR_NAME" sinceVersion="2" description="A zone, rack, brick or pool has a name that differs only in blanks or case; expected: its id">69</validValue>
       <validValue name="REPOSITIONS_LEFT" sinceVersion="2" description="Repositions still hold slots there; found: how many">70</validValue>
       <validValue name="CAPABILITY_IN_USE" sinceVersion="2" description="Capabilities are enabled already and cannot be held back; found: their bits">71</validValue>
       <validValue name="CHUNK_ELSEWHERE" sinceVersion="3" description="The chunk of that id is alive at another address: two disks carry one identity, or one was moved a moment ago; found: the chunk id">72</validValue>
       <validValue name="SOURCES_SILENT" sinceVersion="3" description="Too few chunks with a segment of the extent keep alive, and enough are not LOST; expected: how many must be read, found: how many keep alive">73</validValue>
       <validValue name="SOURCES_LOST" sinceVersion="3" description="Too few segments of the extent are left to rebuild from: its data is lost, unless a LOST chunk comes back; expected: how many must be read, found: how many are left">74</validValue>
-      <validValue name="CHUNKS_SILENT" sinceVersion="3" description="Waiting helps: it fits once chunks keep alive that are silent or starting, and not LOST">75</validValue>
+      <validValue name="CHUNKS_SILENT" sinceVersion="3" description="Waiting helps: it fits once chunks keep alive that are unresponsive or starting, and not LOST">75</validValue>
       <validValue name="SPACE_UNSETTLED" sinceVersion="3" description="Waiting helps: it fits once reports and keepalives have settled what counts in full until then: new thin segments, and reservations from before a restart of their extent manager">76</validValue>
-      <validValue name="CHUNKS_FULL" sinceVersion="3" description="Too few chunks have the space, also when all is settled and the silent ones are back">77</validValue>
+      <validValue name="CHUNKS_FULL" sinceVersion="3" description="Too few chunks have the space, also when all is settled and the unresponsive ones are back">77</validValue>
       <validValue name="OVERSUBSCRIBED" sinceVersion="3" description="There is space, and the chunks have promised as much as OVERSUBSCRIPTION_PPM allows">78</validValue>
       <validValue name="CHUNKS_UNUSABLE" sinceVersion="3" description="It would fit with chunks that are LOST, isolated, in maintenance, being removed or report an error">79</validValue>
-      <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool has too few chunks of the tier that are not excluded and stand far enough apart, whatever their space and state">80</validValue>
+      <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool has too few chunks of the tier that are not excluded and are in enough failure domains, whatever their space and state">80</validValue>
       <validValue name="MOVE_UPHILL" sinceVersion="3" description="The segment stays: every chunk that could take it is fuller than its own by more than BALANCE_START_PPM, and none spreads the extent better. To empty a chunk, remove it">81</validValue>
       <validValue name="MOVE_LOWERS_SPREAD" sinceVersion="3" description="The segment stays: wherever it fits, it would share a zone, rack, brick or node with more segments of its extent than now">82</validValue>
       <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The chunks that should gain are too near to other segments of this extent; try another segment of the chunk">83</validValue>
       <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="The chunk has given enough for this plan, no chunk should gain, or balance is paused; drop what is left of its quota">84</validValue>
-      <validValue name="SPREAD_AWAITED" sinceVersion="4" description="Waiting helps: the segment stays, because the chunks that would keep its extent spread are in maintenance, silent or starting">85</validValue>
+      <validValue name="SPREAD_AWAITED" sinceVersion="4" description="Waiting helps: the segment stays, because the chunks that would keep its extent spread are in maintenance, unresponsive or starting">85</validValue>
       <validValue name="SPREAD_NOT_IMPROVED" sinceVersion="4" description="The segment stays: no chunk that would spread its extent better can take it and stay below HIGH_WATER_PPM">87</validValue>
       <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
       <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
@@ -366,7 +366,7 @@
       <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks that are emptied at once for their health score, and beyond which worn and hot disks keep their full score; at least one chunk, parts per million; 0: degraded disks are only reported">33</validValue>
       <validValue name="BALANCE_WAITS_FOR_RECOVERY" sinceVersion="4" description="1: no segment is moved for balance in a pool while rebuilds can make progress there; 0: balance runs beside them">34</validValue>
     </enum>
-    <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is told to do">
+    <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
     </enum>
     <composite name="CommandHeader" description="Of every command: which cluster, who, and what to answer to (40 bytes)">
@@ -381,7 +381,7 @@
     <composite name="ReplyHeader" description="Of every reply (24 bytes)">
       <type name="correlationId" primitiveType="int64" description="That of the command"/>
       <type name="position" primitiveType="int64" description="Log position after the command, bytes; for a query: of the state that it read"/>
-      <ref name="reason" type="Reason" description="What stands behind the result"/>
+      <ref name="reason" type="Reason" description="The reason for the result"/>
       <ref name="result" type="ResultCode" description="How it ended"/>
       <type name="reserved" primitiveType="uint8" length="5" description="Zeros"/>
     </composite>
@@ -436,7 +436,7 @@
     <field name="position" id="5" type="int64" description="Log position of the server, bytes"/>
     <field name="leaderMember" id="6" type="int32" description="Member that leads, or -1 standalone"/>
     <field name="protocolVersion" id="7" type="uint32" description="Protocol version of the server"/>
-    <field name="reason" id="8" type="Reason" description="What stands behind the result"/>
+    <field name="reason" id="8" type="Reason" description="The reason for the result"/>
     <field name="result" id="9" type="ResultCode" description="OK: open; else refused or closed"/>
     <field name="closed" id="10" type="BooleanType" description="TRUE: a session that was open is closed"/>
     <field name="maxCommandLength" id="12" type="uint32" presence="optional" sinceVersion="2" description="Longest command that the server takes, bytes; not sent: not known"/>
@@ -490,7 +490,7 @@
   <sbe:message name="Maintenance" id="23" description="Puts a node into maintenance or takes it out: its chunks are isolated">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="node" id="2" type="uint32" description="Node id"/>
-    <field name="until" id="3" type="int64" description="End, milliseconds of the log's clock; 0: until told"/>
+    <field name="until" id="3" type="int64" description="End, milliseconds of the log's clock; 0: until ended by an operator"/>
     <field name="on" id="4" type="BooleanType" description="Into or out of"/>
   </sbe:message>
 
@@ -501,7 +501,7 @@
     <field name="rawCapacityBytes" id="4" type="uint64" description="Raw capacity for the licence, bytes; 0: not known yet"/>
     <field name="port" id="5" type="uint16" description="Port, the natural key together with the ip"/>
     <field name="pool" id="6" type="Name" description="Storage pool; not given: default"/>
-    <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon keeps the chunk's id with the data, and tells it as the sender: if it tells none, its disk is a new one"/>
+    <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon keeps the chunk's id with the data, and sends it as the sender: if it sends none, its disk is a new one"/>
   </sbe:message>
 
   <sbe:message name="RemoveChunk" id="25" description="Starts the evacuation of a chunk: IN_USE to REMOVING">
@@ -696,7 +696,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="kind" id="3" type="RepositionKind" description="Why"/>
-    <field name="takesSlots" id="21" type="BooleanType" presence="optional" sinceVersion="2" description="Each reposition takes a slot at its destination and at each source that is read, or is refused with NO_SLOT; the sender tells when it ends. Not sent: it takes none"/>
+    <field name="takesSlots" id="21" type="BooleanType" presence="optional" sinceVersion="2" description="Each reposition takes a slot at its destination and at each source that is read, or is refused with NO_SLOT; the sender reports when it ends. Not sent: it takes none"/>
     <group name="items" id="4" dimensionType="groupSizeEncoding" description="One segment each">
       <field name="segmentBytes" id="5" type="uint64" description="Nominal size, bytes; 0: by extent size and resiliency"/>
       <field name="replace" id="6" type="uint32" description="Chunk whose segment is missing, or is to be moved away. A missing one is rebuilt elsewhere, or there where no other chunk can take it and the chunk takes new segments: its disk was swapped. To keep away from it, exclude it"/>
@@ -712,7 +712,7 @@
       <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
       <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="The move is one of those that a heartbeat's reply asked for: it is granted only towards a chunk that should gain"/>
       <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="What a move has to achieve, or be refused. Not sent: NONE"/>
-      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, silent ones too. A replica needs one that keeps alive, a shard k">
+      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, unresponsive ones too. A replica needs one that keeps alive, a shard k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
       <group name="exclude" id="17" dimensionType="groupSizeEncoding" description="Chunks not to be used">
@@ -758,7 +758,7 @@
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="checksum" id="3" type="uint64" description="Sum over the rows, modulo 2^64, of the row mixer that the protocol page defines"/>
     <field name="rowCount" id="4" type="uint32" description="Rows sent"/>
-    <field name="widths" id="5" type="uint64" presence="optional" sinceVersion="3" description="How many segments the extents have, temporary ones not counted: bit n is set where there are extents of n; 0: not told"/>
+    <field name="widths" id="5" type="uint64" presence="optional" sinceVersion="3" description="How many segments the extents have, temporary ones not counted: bit n is set where there are extents of n; 0: not reported"/>
   </sbe:message>
 
   <sbe:message name="SpaceDelta" id="60" description="Changes since the last report that must be seen soon; they only lower or move what it said">
@@ -852,7 +852,7 @@
     <field name="offsetMinutes" id="5" type="int16" presence="optional" sinceVersion="3" description="By how much the time of day is ahead of UTC"/>
   </sbe:message>
 
-  <sbe:message name="DeclareLost" id="82" description="An operator says that a silent chunk is lost, though the guard against mass failure holds it">
+  <sbe:message name="DeclareLost" id="82" description="An operator says that an unresponsive chunk is lost, though the guard against mass failure holds it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
@@ -864,7 +864,7 @@
     <field name="ofExtentManagers" id="4" type="BooleanType" presence="optional" sinceVersion="2" description="Capabilities of extent managers; not sent: of chunks"/>
   </sbe:message>
 
-  <sbe:message name="SetLicence" id="84" description="The service manager tells the licence">
+  <sbe:message name="SetLicence" id="84" description="The service manager sets the licence">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="maxNodes" id="2" type="uint32" description="Nodes; 0: without limit"/>
     <field name="maxChunks" id="3" type="uint32" description="Chunks; 0: without limit"/>
@@ -872,7 +872,7 @@
     <field name="expiry" id="5" type="int64" description="Expiry, milliseconds of the log's clock; 0: never"/>
   </sbe:message>
 
-  <sbe:message name="SetMemberList" id="85" description="Tells where the members of the cluster shall run: a member whose host changes stops, and is started there; its port stays. Idempotent; a list older than the one known is refused">
+  <sbe:message name="SetMemberList" id="85" description="Sets where the members of the cluster shall run: a member whose host changes stops, and is started there; its port stays. Idempotent; a list older than the one known is refused">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="generation" id="5" type="int64" description="Generation of the list, above 0; higher than that of the list known, or the same list again"/>
     <group name="members" id="2" dimensionType="groupSizeEncoding" description="One entry for each member of the cluster">
@@ -907,31 +907,31 @@
 
   <!-- Members of a cluster: in its replicated log, but in no state and no journal. -->
 
-  <sbe:message name="MemberStateHash" id="140" description="Tells the other members the hash of a member's state at a position of the log">
+  <sbe:message name="MemberStateHash" id="140" description="Sends the other members the hash of a member's state at a position of the log">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="position" id="2" type="int64" description="Position of the log, bytes"/>
     <field name="hash" id="3" type="int64" description="Hash over the whole state there"/>
     <field name="rulesHash" id="5" type="int64" description="Hash over the settings of the member that must be the same on all"/>
     <field name="member" id="4" type="uint32" description="Member whose state it is"/>
-    <field name="level" id="6" type="uint16" presence="optional" sinceVersion="2" description="Newest level of the rules that the member agrees to; not sent: 1"/>
+    <field name="level" id="6" type="uint16" presence="optional" sinceVersion="2" description="Newest feature level that the member agrees to; not sent: 1"/>
   </sbe:message>
 
-  <sbe:message name="MemberControl" id="141" description="Tells a member of a cluster what to do">
+  <sbe:message name="MemberControl" id="141" description="An instruction to a member of a cluster">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="member" id="2" type="uint32" description="Member; HAND_OVER: the one that leads"/>
     <field name="action" id="3" type="MemberAction" description="What it is to do"/>
   </sbe:message>
 
-  <sbe:message name="RaiseMembers" id="142" sinceVersion="2" description="Raises the level of the rules, once every member has agreed to it">
+  <sbe:message name="RaiseMembers" id="142" sinceVersion="2" description="Raises the feature level, once every member has agreed to it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="release" id="2" type="uint32" description="First version that knows the level: major x 65,536 + minor"/>
-    <field name="level" id="3" type="uint16" description="Level of the rules from here on"/>
+    <field name="level" id="3" type="uint16" description="Feature level from here on"/>
   </sbe:message>
 
-  <sbe:message name="ChunkFrames" id="143" sinceVersion="2" description="What chunks told the leader in datagrams, many at a time: each frame counts as if its session had sent it">
+  <sbe:message name="ChunkFrames" id="143" sinceVersion="2" description="What chunks sent to the leader in datagrams, many at a time: each frame counts as if its session had sent it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <group name="frames" id="2" dimensionType="groupSizeEncoding" description="In the order of their arrival">
-      <field name="sessionId" id="3" type="int64" description="Session at the leader's door; 0: the leader itself, which tells whom it has heard"/>
+      <field name="sessionId" id="3" type="int64" description="Session at the leader's listener; 0: the leader itself, which reports the chunks that have contacted it"/>
       <field name="sender" id="4" type="uint32" description="Chunk that the session speaks for; 0: it has no id yet"/>
       <data name="frame" id="5" type="varDataEncoding" description="The message, its header first"/>
     </group>
@@ -962,7 +962,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
-    <field name="ofChunk" id="4" type="uint32" sinceVersion="3" description="Tell what each has on this chunk; 0: of none"/>
+    <field name="ofChunk" id="4" type="uint32" sinceVersion="3" description="List what each has on this chunk; 0: of none"/>
   </sbe:message>
 
   <sbe:message name="PoolsQuery" id="154" description="Lists the storage pools">
@@ -1016,7 +1016,7 @@
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
   </sbe:message>
 
-  <sbe:message name="MemberListQuery" id="164" description="Where the members of the cluster shall run, as SetMemberList told">
+  <sbe:message name="MemberListQuery" id="164" description="Where the members of the cluster shall run, as set by SetMemberList">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
@@ -1046,7 +1046,7 @@
       <field name="chunk" id="5" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
-  <sbe:message name="DisksQuery" id="169" sinceVersion="3" description="What chunks tell of their disks and links, and their health scores">
+  <sbe:message name="DisksQuery" id="169" sinceVersion="3" description="What chunks report about their disks and links, and their health scores">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
@@ -1115,7 +1115,7 @@
     <field name="reportWanted" id="10" type="BooleanType" description="A full report is wanted at once"/>
     <field name="repositions" id="11" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
     <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
-    <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
+    <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was unresponsive: those that still run must stop; 0: none"/>
   </sbe:message>
 
   <sbe:message name="EmHeartbeatReply" id="205" description="Reply to EmHeartbeat: modes and quotas">
@@ -1130,7 +1130,7 @@
     <field name="reportWanted" id="9" type="BooleanType" description="A full report is wanted"/>
     <field name="repositions" id="19" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
     <field name="sessionTimeoutMs" id="20" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
-    <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was silent: those that still run must stop; 0: none"/>
+    <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was unresponsive: those that still run must stop; 0: none"/>
     <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, what is left of earlier moves is void; 0: none"/>
     <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
     <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
@@ -1140,7 +1140,7 @@
       <field name="allowed" id="13" type="uint16" description="Commands that it may run"/>
       <field name="kind" id="14" type="CommandKind" description="Kind"/>
     </group>
-    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="What should leave which chunk; each is told once, and adds to those of the same plan">
+    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="What should leave which chunk; each is sent once, and adds to those of the same plan">
       <field name="bytes" id="16" type="uint64" description="Nominal bytes"/>
       <field name="source" id="17" type="uint32" description="Chunk id"/>
       <field name="destination" id="18" type="uint32" description="0: the server picks it for each segment"/>
@@ -1176,7 +1176,7 @@
       <field name="funnel" id="8" type="Funnel" description="Where refused: chunks left after each filter"/>
       <field name="result" id="9" type="ResultCode" description="OK, NO_SPACE, NO_DOMAIN, NO_SLOT or NO_SOURCE"/>
       <field name="reposition" id="12" type="int64" presence="optional" sinceVersion="2" description="Number of the reposition, by which EndRepositions names it; 0: it takes no slots"/>
-      <field name="reason" id="13" type="Reason" presence="optional" sinceVersion="3" description="What stands behind the result"/>
+      <field name="reason" id="13" type="Reason" presence="optional" sinceVersion="3" description="The reason for the result"/>
       <group name="ranked" id="10" dimensionType="groupSizeEncoding" description="Sources, best first">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
       </group>
@@ -1279,14 +1279,14 @@
       <field name="adminState" id="16" type="AdminState" description="Admin state"/>
       <field name="health" id="17" type="Health" description="Health"/>
       <field name="isolation" id="18" type="Isolation" description="Isolation"/>
-      <field name="hold" id="19" type="SilenceHold" presence="optional" sinceVersion="2" description="What keeps it from being LOST while it is silent"/>
+      <field name="hold" id="19" type="SilenceHold" presence="optional" sinceVersion="2" description="What keeps it from being LOST while it is unresponsive"/>
       <field name="lostAt" id="20" type="int64" presence="optional" sinceVersion="2" description="When it becomes LOST if nothing changes, milliseconds of the log's clock; 0: not by itself"/>
       <field name="slots" id="21" type="uint32" presence="optional" sinceVersion="2" description="Slots that repositions hold there"/>
-      <field name="readIops" id="22" type="uint32" presence="optional" sinceVersion="2" description="Reads per second, as it told last"/>
-      <field name="writeIops" id="23" type="uint32" presence="optional" sinceVersion="2" description="Writes per second, as it told last"/>
-      <field name="readBytesPerSecond" id="24" type="uint64" presence="optional" sinceVersion="2" description="Read bandwidth, as it told last"/>
-      <field name="writeBytesPerSecond" id="25" type="uint64" presence="optional" sinceVersion="2" description="Write bandwidth, as it told last"/>
-      <field name="running" id="26" type="uint32" presence="optional" sinceVersion="2" description="Recovers, migrates, sinks and elevates that it runs, with those it was given since it told them"/>
+      <field name="readIops" id="22" type="uint32" presence="optional" sinceVersion="2" description="Reads per second, as last reported"/>
+      <field name="writeIops" id="23" type="uint32" presence="optional" sinceVersion="2" description="Writes per second, as last reported"/>
+      <field name="readBytesPerSecond" id="24" type="uint64" presence="optional" sinceVersion="2" description="Read bandwidth, as last reported"/>
+      <field name="writeBytesPerSecond" id="25" type="uint64" presence="optional" sinceVersion="2" description="Write bandwidth, as last reported"/>
+      <field name="running" id="26" type="uint32" presence="optional" sinceVersion="2" description="Recovers, migrates, sinks and elevates that it runs, with those it was given since it reported them"/>
       <field name="zone" id="29" type="uint32" sinceVersion="4" description="Domain id of its zone"/>
       <field name="rack" id="30" type="uint32" sinceVersion="4" description="Domain id of its rack"/>
       <field name="brick" id="31" type="uint32" sinceVersion="4" description="Domain id of its brick; 0: none"/>
@@ -1299,7 +1299,7 @@
     <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
     <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a node">
       <field name="dataIp" id="4" type="IpAddress" description="Data IP"/>
-      <field name="maintenanceUntil" id="5" type="int64" description="End of the maintenance, milliseconds; 0: until told"/>
+      <field name="maintenanceUntil" id="5" type="int64" description="End of the maintenance, milliseconds; 0: until ended by an operator"/>
       <field name="node" id="6" type="uint32" description="Node id"/>
       <field name="chunks" id="7" type="uint32" description="Chunks on it"/>
       <field name="maintenance" id="8" type="BooleanType" description="In maintenance"/>
@@ -1331,14 +1331,14 @@
       <field name="waitingForSlot" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
       <field name="waitingForSpace" id="19" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
       <field name="slotsNeeded" id="20" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together"/>
-      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from level 3 of the rules on, more than a lowered limit only where it told so"/>
+      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from feature level 3 on, more than a lowered limit only where it reported that"/>
       <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="The same of elevates"/>
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
       <field name="segmentsOnLost" id="26" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are LOST"/>
       <field name="segmentsOnRemoving" id="27" type="uint64" presence="optional" sinceVersion="3" description="The same on chunks that are REMOVING and not LOST"/>
       <field name="reservedOnLeaving" id="28" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reserved on chunks of either kind, and not yet reported as stored"/>
-      <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
-      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of a silent one come back, milliseconds; 0: it is not silent, or holds none; -1: not by themselves, below level 3 of the rules"/>
+      <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it has been unresponsive, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
+      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of an unresponsive one come back, milliseconds; 0: it is not unresponsive, or holds none; -1: not by themselves, below feature level 3"/>
       <field name="chunkSegments" id="40" type="uint32" presence="optional" sinceVersion="3" description="Segments that it has reported on the chunk that was asked for"/>
       <field name="chunkReservedBytes" id="41" type="int64" presence="optional" sinceVersion="3" description="Reserved on that chunk and not yet reported, bytes"/>
       <field name="takesMoves" id="42" type="BooleanType" presence="optional" sinceVersion="3" description="It takes part in balance"/>
@@ -1387,9 +1387,9 @@
     <field name="zones" id="22" type="uint32" description="Zones"/>
     <field name="racks" id="23" type="uint32" description="Racks"/>
     <field name="topologyStable" id="24" type="BooleanType" description="Unchanged for the configured time"/>
-    <field name="level" id="25" type="uint16" presence="optional" sinceVersion="2" description="Level of the rules in force"/>
+    <field name="level" id="25" type="uint16" presence="optional" sinceVersion="2" description="Feature level in force"/>
     <field name="newestLevel" id="26" type="uint16" presence="optional" sinceVersion="2" description="Newest level that the program which answers knows"/>
-    <field name="levelHeldBy" id="27" type="uint64" presence="optional" sinceVersion="2" description="Who has not agreed to the newest level: a bit for each member, from the lowest in the order of their numbers; a server that stands alone: the highest bit"/>
+    <field name="levelHeldBy" id="27" type="uint64" presence="optional" sinceVersion="2" description="Who has not agreed to the newest level: a bit for each member, from the lowest in the order of their numbers; a standalone server: the highest bit"/>
     <field name="reportsOwed" id="28" type="uint32" presence="optional" sinceVersion="2" description="Extent managers that owe a report since the state was started afresh: until then nothing is placed"/>
     <field name="enabledCapabilities" id="29" type="uint64" presence="optional" sinceVersion="2" description="Bits of the capabilities of chunks that are enabled"/>
     <field name="heldCapabilities" id="30" type="uint64" presence="optional" sinceVersion="2" description="Bits of those that an operator holds back"/>
@@ -1471,12 +1471,12 @@
   <sbe:message name="HeadroomReply" id="263" description="Reply to HeadroomQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Ask again behind this one; 0: that was all"/>
-    <field name="configured" id="3" type="FailureDomain" description="Domain whose loss new data is to leave room to rebuild (REBUILD_HEADROOM)"/>
+    <field name="configured" id="3" type="FailureDomain" description="Domain whose loss new data must leave space to rebuild (REBUILD_HEADROOM)"/>
     <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity">
       <field name="capacityBytes" id="5" type="uint64" description="Valid capacity, bytes"/>
       <field name="allocatedBytes" id="6" type="uint64" description="Allocated, bytes"/>
       <field name="roomBytes" id="7" type="uint64" description="What the chunks that take segments could still take of protecting data, bytes"/>
-      <field name="keptBytes" id="8" type="uint64" description="Room that new data leaves free for a rebuild, bytes; 0: none"/>
+      <field name="keptBytes" id="8" type="uint64" description="Space that new data leaves free for a rebuild, bytes; 0: none"/>
       <field name="newBytes" id="9" type="uint64" description="What new data may still take, within the headroom and the limit of each chunk, bytes"/>
       <field name="pool" id="10" type="uint32" description="Pool id"/>
       <field name="chunks" id="11" type="uint32" description="Chunks that take segments"/>
@@ -1490,21 +1490,21 @@
       <field name="losableRacks" id="19" type="uint32" description="Racks, in the same way"/>
       <field name="losableZones" id="20" type="uint32" description="Zones, in the same way"/>
       <field name="tier" id="21" type="Tier" description="Tier"/>
-      <field name="kept" id="22" type="FailureDomain" description="Domain that room is left for; NONE: none is"/>
+      <field name="kept" id="22" type="FailureDomain" description="Domain that space is left for; NONE: none is"/>
       <field name="name" id="23" type="Name" description="Name of the pool"/>
       <field name="extentsOfTwo" id="24" type="uint64" presence="optional" sinceVersion="2" description="Extents of two replicas that still fit, within the headroom"/>
       <field name="extentsOfThree" id="25" type="uint64" presence="optional" sinceVersion="2" description="Extents of three replicas, in the same way"/>
-      <field name="strandedBytes" id="26" type="uint64" presence="optional" sinceVersion="2" description="Free room of no use to the widest extents: nodes have more of it than the others can match, bytes"/>
+      <field name="strandedBytes" id="26" type="uint64" presence="optional" sinceVersion="2" description="Free space of no use to the widest extents: nodes have more of it than the others can match, bytes"/>
       <field name="strandedThere" id="27" type="uint64" presence="optional" sinceVersion="2" description="of this on the node that has most of it, bytes"/>
-      <field name="missingBytes" id="28" type="uint64" presence="optional" sinceVersion="2" description="Room on other nodes that would make that useful, bytes"/>
+      <field name="missingBytes" id="28" type="uint64" presence="optional" sinceVersion="2" description="Space on other nodes that would make that useful, bytes"/>
       <field name="strandedNode" id="29" type="uint32" presence="optional" sinceVersion="2" description="The node that has most of it; 0: none"/>
       <field name="lossHeldBytes" id="30" type="uint64" presence="optional" sinceVersion="3" description="What the domain holds whose loss would be the worst, bytes"/>
       <field name="lossRebuiltBytes" id="31" type="uint64" presence="optional" sinceVersion="3" description="of this about so much could be rebuilt elsewhere, bytes"/>
-      <field name="lossMissingBytes" id="32" type="uint64" presence="optional" sinceVersion="3" description="Room on other nodes that would have all of it rebuilt, about, bytes"/>
+      <field name="lossMissingBytes" id="32" type="uint64" presence="optional" sinceVersion="3" description="Space on other nodes that would have all of it rebuilt, about, bytes"/>
       <field name="lossChunk" id="33" type="uint32" presence="optional" sinceVersion="3" description="Id of a chunk in that domain; 0: no chunk holds anything"/>
       <field name="lossDomain" id="34" type="FailureDomain" presence="optional" sinceVersion="3" description="What would be lost: as configured, and a chunk where that is nothing"/>
       <field name="widest" id="35" type="uint8" presence="optional" sinceVersion="3" description="Segments of the widest extent; 0: none is known"/>
-      <field name="widths" id="36" type="uint64" presence="optional" sinceVersion="3" description="Widths of the extents in use: bit w stands for extents of w segments; 0: none is known, as below level 3 of the rules"/>
+      <field name="widths" id="36" type="uint64" presence="optional" sinceVersion="3" description="Widths of the extents in use: bit w stands for extents of w segments; 0: none is known, as below feature level 3"/>
     </group>
   </sbe:message>
 
@@ -1518,7 +1518,7 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. No part of the state: a server that has just started knows them once they are told again">
+  <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. No part of the state: a server that has just started knows them once they are reported again">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <group name="rows" id="2" dimensionType="groupSizeEncoding" description="The newest 128 at most, and then those of the host that answers">
       <field name="expected" id="3" type="int64" description="Figure of the reason"/>
@@ -1591,8 +1591,8 @@
       <field name="startBytes" id="5" type="uint64" description="The same when its removal began; of a chunk that is not REMOVING, what it has now"/>
       <field name="storedBytes" id="6" type="uint64" description="What is left, with thin data as stored"/>
       <field name="segments" id="7" type="uint64" description="Segments that are left"/>
-      <field name="missingBytes" id="8" type="uint64" description="Room that the chunks which stay lack, up to the limit of protecting data and one segment of an extent a node"/>
-      <field name="roomAfterBytes" id="9" type="uint64" description="Room for protecting data that they have afterwards"/>
+      <field name="missingBytes" id="8" type="uint64" description="Space that the chunks which stay lack, up to the limit of protecting data and one segment of an extent a node"/>
+      <field name="roomAfterBytes" id="9" type="uint64" description="Space for protecting data that they have afterwards"/>
       <field name="busiestBytes" id="12" type="uint64" description="What the busiest chunk has yet to read and write, bytes"/>
       <field name="runningMs" id="13" type="int64" description="For how long it has run, milliseconds; 0: it has not begun"/>
       <field name="idleMs" id="14" type="int64" description="For how long nothing has moved, milliseconds"/>
@@ -1612,14 +1612,14 @@
       <field name="feasible" id="29" type="BooleanType" description="From level 4: the feasibility is YES. Below it: nothing is missing, and there are as many places as the widest extent has segments"/>
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
       <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
-      <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Tells a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
+      <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Distinguishes a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
       <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="What feasible means at feature level 3: by the sums nothing is missing, rebuilds included, though the last segments may find no place"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk that tells anything">
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry for each chunk that reports anything">
       <field name="chunk" id="4" type="uint32" description="Chunk id"/>
       <field name="peersLatencyMicros" id="5" type="uint32" description="Geometric mean of its like that are at least as busy, microseconds; 0: too few to compare with"/>
       <field name="diskLatencyMicros" id="6" type="uint32" description="Median time of a small read past the page cache, microseconds; 0: not measured"/>
@@ -1756,12 +1756,12 @@
     <field name="started" id="7" type="BooleanType" sinceVersion="2" description="Whether the leader had a state when the session was asked for: a member without one has not what the cluster began with"/>
   </sbe:message>
 
-  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="From here on the log is decided by a higher level of the rules">
+  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="From here on the log is decided by a higher feature level">
     <field name="release" id="1" type="uint32" description="First version that knows the level: major x 65,536 + minor"/>
-    <field name="level" id="2" type="uint16" description="Level of the rules"/>
+    <field name="level" id="2" type="uint16" description="Feature level"/>
   </sbe:message>
 
-  <sbe:message name="ChunksHeard" id="406" sinceVersion="2" description="Chunks that kept alive since the entry like this before, and had nothing new to tell">
+  <sbe:message name="ChunksHeard" id="406" sinceVersion="2" description="Chunks that kept alive since the entry like this before, and had nothing new to report">
     <group name="words" id="1" dimensionType="groupSizeEncoding" description="64 chunks each, in the order of their rows">
       <field name="chunks" id="2" type="uint64" description="A bit for each that was heard, from the lowest"/>
     </group>

@@ -62,7 +62,7 @@ final class SnapshotLayout {
         }
         return level <= RulesLevel.NEWEST
                 ? null
-                : "it was taken at level " + level + " of the rules, and this program knows levels up to "
+                : "it was taken at feature level " + level + ", and this program knows levels up to "
                         + RulesLevel.NEWEST + "; start a newer version of Stowage";
     }
 

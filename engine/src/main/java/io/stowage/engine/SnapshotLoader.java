@@ -76,7 +76,7 @@ final class SnapshotLoader {
             tableOffset += tableLength;
         }
         require(tableOffset == offset + length, "something follows its end");
-        require(tables.cluster.level() == level, "its header names another level of the rules than its state");
+        require(tables.cluster.level() == level, "its header names another feature level than its state");
         require(
                 tables.hash() == source.getLong(offset + SnapshotLayout.STATE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN),
                 "the state hash differs");

@@ -43,8 +43,8 @@ class RulesLevelTest {
 
             assertThatThrownBy(() -> fixture.raiseLevel(unknown))
                     .isInstanceOf(UnknownLevelException.class)
-                    .hasMessage("this log is decided by level " + unknown
-                            + " of the rules, and this program knows levels up to " + RulesLevel.NEWEST
+                    .hasMessage("this log is at feature level " + unknown
+                            + ", and this program knows levels up to " + RulesLevel.NEWEST
                             + ": start Stowage 1.0 or newer");
             assertThat(fixture.engine.level()).isEqualTo(RulesLevel.NEWEST);
         }

@@ -78,7 +78,7 @@ class WhatIfPlanTest {
         // 60 TiB, and six disks that may be filled to 99 %.
         fourNodes("75%");
         assertTib(pool("--drain a"), "/missingBytes", 0.6);
-        assertThat(no("--drain a")).startsWith("It does not fit. It takes about 614 GiB more room");
+        assertThat(no("--drain a")).startsWith("It does not fit. It takes about 614 GiB more capacity");
         assertThat(ask("--drain a --add 1 disk to each node").get("feasible").booleanValue())
                 .isTrue();
     }
@@ -225,9 +225,9 @@ class WhatIfPlanTest {
                 .doesNotContain("pool", "node", "disk", "zone", "from estimates");
         assertThat(unwrapped(no("--lose host-a --grow 1GiB/day")))
                 .contains(
-                        "2 more hosts with about 2.7 GiB of room in all",
+                        "2 more hosts with about 2.7 GiB of capacity in total",
                         "You lose no data for good",
-                        "no room to grow",
+                        "no space to grow",
                         "nothing: no spare host")
                 .doesNotContain("pool", "node", "disk");
         assertThat(pool("--lose host-a,host-c").at("/loss/leastLostBytes").longValue())

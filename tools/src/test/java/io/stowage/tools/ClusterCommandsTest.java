@@ -551,7 +551,7 @@ class ClusterCommandsTest {
         assertThat(chunks("--sort", "-vs-mean", "--limit", "1")).containsExactly("2");
         assertThat(server.run("node", "show", "n2").text())
                 .startsWith("node      2: n2, 10.0.0.2\nplace     zone z1, rack r2\nstate     HEALTHY\nheard     ")
-                .contains(" ago, ", "room      724 GiB free on chunks that take new data\n", "10.0.0.2:10201")
+                .contains(" ago, ", "space     724 GiB free on chunks that take new data\n", "10.0.0.2:10201")
                 .doesNotContain("10.0.0.1");
         assertThat(values(server.run("node", "show", "n2", "--json").json().get("disks"), "segments"))
                 .containsExactly("1200");

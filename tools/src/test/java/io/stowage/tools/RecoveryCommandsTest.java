@@ -77,7 +77,7 @@ class RecoveryCommandsTest {
     @Test
     void shouldRefuseWhatIsNoCapability() {
         assertThat(server.run("capability", "hold", "64").err())
-                .contains("'64' is no capability: tell its number, 0 to 63");
+                .contains("'64' is not a capability: give its number, 0 to 63");
         assertThat(server.run("capability", "hold", "snapshots").err()).contains("'snapshots' is no capability");
     }
 

@@ -129,7 +129,7 @@ class UsageTest {
                         .complaint(ExitCode.FAILED))
                 .isEqualTo(
                         "stowage: '0=a:1;1=b:1' in the members '0=a:1;1=b:1' is not ID=HOST:PORT: it has a host that is neither"
-                                + " a name nor an address (IPv6 stands in brackets); write them like"
+                                + " a name nor an address (write IPv6 in brackets); write them like"
                                 + " 0=host0:5710,1=host1:5710,2=host2:5710");
         assertThat(scratch).isEmptyDirectory();
     }

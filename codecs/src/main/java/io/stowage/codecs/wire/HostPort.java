@@ -19,7 +19,7 @@ public record HostPort(String host, int port) {
         final String host = host(written);
         if (!isBracketed(written) && !isName(host)) {
             throw new IllegalArgumentException(
-                    "has a host that is neither a name nor an address (IPv6 stands in brackets)");
+                    "has a host that is neither a name nor an address (write IPv6 in brackets)");
         }
         return new HostPort(host, port);
     }

@@ -36,8 +36,8 @@ class HostPortTest {
         "host:65536,   has a port that is no number from 1 to 65535",
         "[fd00::1:1,   has brackets that do not enclose its host",
         "[fd00::1]x:1, has brackets that do not enclose its host",
-        "fd00::1:5707, has a host that is neither a name nor an address (IPv6 stands in brackets)",
-        "a b:5707,     has a host that is neither a name nor an address (IPv6 stands in brackets)",
+        "fd00::1:5707, has a host that is neither a name nor an address (write IPv6 in brackets)",
+        "a b:5707,     has a host that is neither a name nor an address (write IPv6 in brackets)",
     })
     void shouldNameWhatIsWrong(final String text, final String cause) {
         assertThatIllegalArgumentException()

@@ -10,7 +10,7 @@ public final class UnknownLevelException extends RuntimeException {
      * @param release first version that knows it, as {@link RulesLevel#release}.
      */
     public UnknownLevelException(final int level, final int release) {
-        super("this log is decided by level " + level + " of the rules, and this program knows levels up to "
-                + RulesLevel.NEWEST + ": start Stowage " + RulesLevel.releaseText(release) + " or newer");
+        super("this log is at feature level " + level + ", and this program knows levels up to " + RulesLevel.NEWEST
+                + ": start Stowage " + RulesLevel.releaseText(release) + " or newer");
     }
 }

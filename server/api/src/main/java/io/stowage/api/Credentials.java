@@ -33,7 +33,7 @@ final class Credentials {
     private static final ClientClaim NOBODY = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
 
     private static final String HOW =
-            "send 'Authorization: Bearer SECRET', with the secret as it stands in your role's secrets file";
+            "send 'Authorization: Bearer SECRET', with the secret exactly as in your role's secrets file";
 
     private final Supplier<Secrets> secrets;
     private final Refusals refusals;
@@ -50,7 +50,7 @@ final class Credentials {
             throw new Refused(
                     HttpResponseStatus.FORBIDDEN,
                     ResultCode.NOT_AUTHORISED,
-                    "the request has an Origin header, and web pages may not use this door");
+                    "the request has an Origin header, and web pages may not use this API");
         }
         final Secrets known = secrets.get();
         final String told = headers.get(HttpHeaderNames.AUTHORIZATION);

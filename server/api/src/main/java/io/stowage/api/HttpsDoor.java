@@ -88,7 +88,7 @@ public final class HttpsDoor implements HttpsSide {
                         () -> requests.answer(request.roles(), request.head(), body, request.place()), threads)
                 .exceptionally(failure -> {
                     host.errors().onError(failure);
-                    return Refused.unknown("the door failed; the server's log says how")
+                    return Refused.unknown("the request failed inside the server; see the server's log")
                             .answer();
                 });
     }

@@ -94,7 +94,7 @@ final class HttpsRequests {
             throw new Refused(
                     HttpResponseStatus.CONFLICT,
                     ResultCode.STALE_VERSION,
-                    "what this Idempotency-Key reserved has been reported or freed since; to reserve anew, take a new"
+                    "what this Idempotency-Key reserved has been reported or freed since; to reserve again, use a new"
                             + " key and the current space version");
         }
     }

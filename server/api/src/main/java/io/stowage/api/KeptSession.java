@@ -102,7 +102,8 @@ final class KeptSession implements AutoCloseable {
             }
             throw Refused.busy("the server is stopping");
         } catch (final StowageException failure) {
-            throw Refused.busy("the door got no session with its server (" + failure.getMessage() + ")");
+            throw Refused.busy(
+                    "the HTTPS listener could not open a session with its server (" + failure.getMessage() + ")");
         }
     }
 

@@ -157,7 +157,7 @@ final class KeptSessions {
         try {
             step.run();
         } catch (final RuntimeException failure) {
-            LOG.warn("a session behind the HTTPS door failed: {}", failure.toString());
+            LOG.warn("a session of the HTTPS listener failed: {}", failure.toString());
         } finally {
             one.turn.unlock();
         }

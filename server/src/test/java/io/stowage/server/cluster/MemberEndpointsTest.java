@@ -65,9 +65,9 @@ class MemberEndpointsTest {
         "0=:5710, has no host",
         "0=host0:http, has a port that is no number from 1 to 65535",
         "0=host0:0, has a port that is no number from 1 to 65535",
-        "0=a:1;1=b:1, has a host that is neither a name nor an address (IPv6 stands in brackets)",
-        "0=a:1 1=b:1, has a host that is neither a name nor an address (IPv6 stands in brackets)",
-        "0=::1:5710, has a host that is neither a name nor an address (IPv6 stands in brackets)",
+        "0=a:1;1=b:1, has a host that is neither a name nor an address (write IPv6 in brackets)",
+        "0=a:1 1=b:1, has a host that is neither a name nor an address (write IPv6 in brackets)",
+        "0=::1:5710, has a host that is neither a name nor an address (write IPv6 in brackets)",
     })
     void shouldSayHowAMemberIsWritten(final String text, final String cause) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))

@@ -109,7 +109,7 @@ final class Additions {
                 .toList();
         if (all.isEmpty()) {
             throw new ToolException("no " + words.disk()
-                    + " has told its size yet; for a cluster that does not exist, plan with a table by --of");
+                    + " has reported its size yet; for a cluster that does not exist, give a table with --of");
         }
         final List<ChunkRow> near = all.stream()
                 .filter(chunk -> within.contains(places.nodeOf(chunk)))

@@ -31,7 +31,7 @@ public record Forecast(
         final long speed = asked.bytesPerSecond();
         if (before.today().isEmpty()) {
             throw new ToolException(
-                    "no disk has told its size yet; for a cluster that does not exist, plan with a table by --of");
+                    "no disk has reported its size yet; for a cluster that does not exist, give a table with --of");
         }
         final int furtherChunks = (asked.additions().isEmpty() ? 0 : Addition.MAX_DISKS)
                 + understood.undersized().stream()

@@ -36,7 +36,7 @@ record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
             }
             if (redundancy == null) {
                 throw new ToolException(
-                        "how much of the disks net data takes is not known; tell it by --redundancy 3 or 4+2");
+                        "the redundancy is not known, so user data cannot be converted to disk space; use --redundancy 3 or 4+2");
             }
             return new Growth(
                     bytes, Math.round((double) bytes * redundancy.segments() / redundancy.dataSegments()), pool);

@@ -49,7 +49,8 @@ final class OutcomeWords {
         }
         final LossRisk risk = moves.risk();
         if (risk != null) {
-            paragraphs.put("lost", lost(risk) + ". This is from sums: where each copy stands is not known");
+            paragraphs.put(
+                    "lost", lost(risk) + ". This is computed from totals: the location of each copy is not known");
             paragraphs.put(
                     "degraded",
                     "up to " + amount(risk.degradedBytes(), risk) + " lack some of their redundancy"
@@ -78,7 +79,7 @@ final class OutcomeWords {
             paragraphs.put(
                     "uneven",
                     "with " + words.nodes(after.room().nodes()) + " for as many copies, each " + words.node()
-                            + " holds one copy of everything, whatever its size; the smallest limits the room");
+                            + " holds one copy of everything, whatever its size; the smallest limits the capacity");
         } else if (moves.isFeasible()
                 && moves.balance().boundChunks() > 0
                 && moves.balance().fullestAfterPpm() - moves.balance().emptiestAfterPpm() > NOTICED_PPM) {
@@ -101,7 +102,7 @@ final class OutcomeWords {
             paragraphs.put("new data", PoolWords.newData(after, understood.redundancy(), words));
         }
         if (pool.days() != null) {
-            paragraphs.put("room", lasts(pool));
+            paragraphs.put("lasts", lasts(pool));
         }
         final String survives = PoolWords.survives(pool.before());
         if (!survives.isEmpty()) {
@@ -168,7 +169,7 @@ final class OutcomeWords {
         // With as many nodes as copies, only another disk of the same node can take a lost one.
         final boolean lacksSpare = pool.places() < pool.worst().widest()
                 || pool.room().chunks() == pool.worst().widest();
-        return lacksSpare ? "nothing: no spare " + pool.place(words) : "nothing: too little room";
+        return lacksSpare ? "nothing: no spare " + pool.place(words) : "nothing: too little free space";
     }
 
     String missing(final PoolOutcome pool) {
@@ -177,12 +178,12 @@ final class OutcomeWords {
         final String room = "about " + Text.bytes(moves.missingBytes());
         final DrainRow drain = Objects.requireNonNull(moves.drain());
         if (moves.missingNodes() == 0) {
-            return room + " more room in all, on new " + words.node() + "s or the smallest ones";
+            return room + " more capacity in total, on new " + words.node() + "s or the smallest ones";
         }
         return Text.count(moves.missingNodes(), "more " + place)
                 + (moves.missingBytes() == 0
                         ? ""
-                        : " with " + room + " of room" + (moves.missingNodes() == 1 ? "" : " in all"))
+                        : " with " + room + " of capacity" + (moves.missingNodes() == 1 ? "" : " in total"))
                 + ": the data needs "
                 + Text.count(Math.max(1, drain.widest()), place) + " to keep its copies apart, and would have "
                 + Text.count(drain.places()) + " in service";
@@ -248,7 +249,7 @@ final class OutcomeWords {
         final Redundancy redundancy = understood.redundancy();
         final String where = " on the lost " + words.disk() + 's';
         if (redundancy == null) {
-            return "any data that has too many of its copies" + where + " (--redundancy tells how many that is)";
+            return "any data that has too many of its copies" + where + " (specify how many with --redundancy)";
         }
         return "any data that has "
                 + (redundancy.dataSegments() == 1

@@ -249,7 +249,7 @@ final class Places {
             return new ToolException("no " + word(kind) + " is known"
                     + (kind.compareTo(Kind.RACK) < 0 || understood.disks().isEmpty()
                             ? ""
-                            : "; --" + word(kind) + "-from says what tells it in the files"));
+                            : "; --" + word(kind) + "-from names the field that gives it in the files"));
         }
         final String what = kind == null ? word(Kind.DISK) + ", " + word(Kind.NODE) + ", rack or zone" : word(kind);
         final Kind shown = kind == null ? Kind.NODE : kind;

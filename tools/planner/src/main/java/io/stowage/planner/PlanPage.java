@@ -35,7 +35,7 @@ record PlanPage(Understood understood, List<PoolFigures> today) implements Page 
         lines.add("");
         lines.add("Today" + understood.caveat());
         if (today.isEmpty()) {
-            lines.add("  no disk has told its size yet");
+            lines.add("  no disk has reported its size yet");
         }
         today.forEach(pool -> lines.addAll(PoolWords.of(pool, understood, width)));
         return String.join("\n", lines);

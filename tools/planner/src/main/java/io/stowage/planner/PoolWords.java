@@ -62,7 +62,7 @@ final class PoolWords {
         if (room.newBytes() == 0) {
             return room.keptBytes() > 0
                     ? "none: the rest is kept free for a rebuild"
-                    : "none: too few " + pool.place(words) + "s have room";
+                    : "none: too few " + pool.place(words) + "s have free space";
         }
         return "may take " + Text.bytes(room.newBytes()) + " of the " + words.disk() + 's'
                 + (redundancy == null
@@ -117,7 +117,7 @@ final class PoolWords {
         }
         if (worst.missingBytes() == 0) {
             return "the " + words.disk()
-                    + "s in service have too little room to rebuild all after the loss of the largest";
+                    + "s in service have too little free space to rebuild everything after the loss of the largest";
         }
         return "if "
                 + (worst.domain() == FailureDomain.CHUNK
@@ -125,7 +125,7 @@ final class PoolWords {
                         : "the " + worst.domain().name().toLowerCase(Locale.ROOT) + " with ")
                 + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
                 + Text.bytes(worst.heldBytes())
-                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more room";
+                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more capacity";
     }
 
     private static String inService(final PoolFigures pool) {

@@ -22,7 +22,7 @@ record Rate(long bytes, long seconds) {
         final Matcher written =
                 WRITTEN.matcher(Typed.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
         if (!written.matches()) {
-            throw new IllegalArgumentException("it does not tell a size and a time");
+            throw new IllegalArgumentException("it must give a size and a time");
         }
         final Matcher bits = BITS.matcher(written.group(1));
         final long bytes = bits.matches() ? size(bits.group(1) + 'B') / Byte.SIZE : size(written.group(1));

@@ -222,11 +222,11 @@ public final class StateCopy {
                 .flatMap(List::stream)
                 .anyMatch(space -> space.allocated() != space.thick())) {
             notes.add(
-                    "Thin and reserved space counts as thick, with the bytes that it takes now; the data directory tells today's state exactly.");
+                    "Thin and reserved space counts as thick, with the bytes that it takes now; plan on the data directory for the exact state.");
         }
         if (!tellsWidths()) {
             notes.add(
-                    "The server is too old to tell how many segments its extents have, so the answers may be too hopeful; the data directory tells it.");
+                    "The server is too old to report how many segments its extents have, so the answers may be optimistic; plan on the data directory instead.");
         }
         noteLevel(rules.level(), notes);
     }
@@ -246,8 +246,8 @@ public final class StateCopy {
 
     private static void noteLevel(final int level, final List<String> notes) {
         if (level < RulesLevel.NEWEST) {
-            notes.add("The cluster decides by level " + level + " of the rules, and the plan by level "
-                    + RulesLevel.NEWEST + '.');
+            notes.add("The cluster is at feature level " + level + ", but the plan uses level " + RulesLevel.NEWEST
+                    + '.');
         }
     }
 }

@@ -47,7 +47,7 @@ public record Understood(
         if (metadata > 0) {
             notes.add("Of what is used, " + Text.bytes(inventory.usedBytes() - metadata) + " is data and "
                     + Text.bytes(metadata)
-                    + " metadata. Only data counts as moved or lost. Fill and room count both, as if metadata followed the data"
+                    + " metadata. Only data counts as moved or lost. Usage and free space include both, as if metadata followed the data"
                     + (metadata > inventory.usedBytes() / 2
                             ? "; with so much of it, the fill after a change is only rough."
                             : "."));
@@ -56,7 +56,7 @@ public record Understood(
                 + (inventory.system().equals("Ceph") ? "your full ratios" : "your system's")
                 + ": new data fills each " + words.disk() + " to " + limit(sandbox, ConfigKey.HEADROOM_NEW_PPM)
                 + " at most and a rebuild to " + limit(sandbox, ConfigKey.HEADROOM_PROTECT_PPM)
-                + ", and new data leaves room to rebuild the largest " + words.disk()
+                + ", and new data leaves space to rebuild the largest " + words.disk()
                 + " where it can be rebuilt. Room counts in pieces of "
                 + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so a smaller gap is none.");
         return new Understood(

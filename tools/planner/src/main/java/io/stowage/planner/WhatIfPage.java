@@ -108,7 +108,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
             forecast.pools().stream()
                     .filter(pool -> !pool.moves().fits()
                             && forecast.growth().goesTo(pool.before().room().name()))
-                    .forEach(pool -> sentences.add("Until then there is no room to grow" + in(pool) + '.'));
+                    .forEach(pool -> sentences.add("Until then there is no space to grow" + in(pool) + '.'));
         }
         for (final PoolOutcome pool : forecast.pools()) {
             final Undersized lack = pool.moves().undersized();
@@ -131,9 +131,9 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         for (final PoolOutcome pool : forecast.pools()) {
             final PoolFigures after = pool.after();
             if (after != null && Forecast.newBytes(after, today.understood().redundancy()) == 0) {
-                sentences.add("No room is left for new data" + in(pool) + '.');
+                sentences.add("No space is left for new data" + in(pool) + '.');
             } else if (pool.days() != null) {
-                sentences.add("The room " + words.lasts(pool) + '.');
+                sentences.add("The free space " + words.lasts(pool) + '.');
             }
         }
     }

@@ -77,7 +77,7 @@ public final class CapabilityCommand extends Group {
                             Column.word("STATE", Row::state),
                             Column.figure("HAVE IT", Row::having),
                             Column.word("LACK IT", Row::lackingNames)),
-                    "no capabilities: no daemon has told of any");
+                    "no capabilities: no daemon has reported any");
         }
 
         private static void add(
@@ -131,7 +131,7 @@ public final class CapabilityCommand extends Group {
     static final class Hold extends Change {
         @Override
         protected int run(final BlockingOperator operator) {
-            return hold(operator, true, "it is held back: nobody may rely on it before 'stowage capability release'");
+            return hold(operator, true, "it is held back: clients must not use it before 'stowage capability release'");
         }
     }
 
@@ -166,7 +166,7 @@ public final class CapabilityCommand extends Group {
 
         private static TypeConversionException wrong(final String text) {
             return new TypeConversionException(
-                    "'" + text + "' is no capability: tell its number, 0 to 63, or bits as 0x8");
+                    "'" + text + "' is not a capability: give its number, 0 to 63, or bits as 0x8");
         }
     }
 }

@@ -86,7 +86,7 @@ public final class ChunkLists {
         if (silent == null || silent.hold() == SilenceHold.NULL_VAL) {
             return "";
         }
-        final String when = silent.lostAtMs() == 0 ? "when told" : "in " + Text.duration(silent.lostAtMs() - nowMs);
+        final String when = silent.lostAtMs() == 0 ? "when declared" : "in " + Text.duration(silent.lostAtMs() - nowMs);
         return switch (silent.hold()) {
             case MASS_FAILURE -> when + ", many are unresponsive";
             case MAINTENANCE -> when + ", in maintenance";

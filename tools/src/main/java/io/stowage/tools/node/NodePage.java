@@ -67,10 +67,10 @@ final class NodePage {
                             ? "'stowage node maintenance " + node.node() + " off'"
                             : time(node.maintenanceUntilMs())));
         }
-        lines.add("heard     " + Text.ago(heardMs, operator.status().timeMs())
+        lines.add("last seen " + Text.ago(heardMs, operator.status().timeMs())
                 + (heardMs == 0 ? "" : ", " + time(heardMs)));
         lines.add("holds     " + loads.total(chunks));
-        lines.add("room      " + room(chunks, ChunkRow::capacityBytes, ChunkRow::capacityAllocated));
+        lines.add("space     " + room(chunks, ChunkRow::capacityBytes, ChunkRow::capacityAllocated));
         if (chunks.stream().anyMatch(chunk -> chunk.performanceBytes() > 0)) {
             lines.add("perform.  " + room(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
         }

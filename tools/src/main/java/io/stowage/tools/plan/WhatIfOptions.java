@@ -93,7 +93,7 @@ public final class WhatIfOptions {
             } else if (option.getValue() == null) {
                 option.setValue(phrase);
             } else {
-                throw new ParameterException(command.commandLine(), name + " is told twice; tell it once");
+                throw new ParameterException(command.commandLine(), name + " is given twice; give it once");
             }
         }
 

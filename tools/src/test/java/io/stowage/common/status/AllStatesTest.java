@@ -180,7 +180,7 @@ class AllStatesTest {
             assertThat(HealthCommand.text(site.diagnosis(), Integer.MAX_VALUE, false))
                     .contains("cancel-removal");
             assertThat(site.recovery()).contains("(causes REMOVAL_STUCK)").doesNotContain("REMOVAL_STUCK:");
-            assertThat(site.diagnosis().page().get("findings").toString())
+            assertThat(String.valueOf(site.diagnosis().page().get("findings")))
                     .contains("code=REMOVAL_STUCK", "code=EM_SILENT");
 
             site.run("{'command':'emHeartbeat','em':21}");

@@ -119,7 +119,7 @@ class InventoriesTest {
                 [{"datanodeDetails":{"uuid":"9","hostName":"gone","ipAddress":"192.0.2.9"},"opState":"IN_SERVICE","healthState":"DEAD"}]""";
 
         assertThat(read("", plain, example("ozone-datanode-list.json")).notes())
-                .contains("Left out, for Ozone tells no size: gone (DEAD IN_SERVICE).");
+                .contains("Left out, because Ozone reports no size: gone (DEAD IN_SERVICE).");
         assertRefused("--most-used", "", plain);
     }
 

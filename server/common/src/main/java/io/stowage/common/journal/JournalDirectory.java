@@ -58,8 +58,10 @@ public final class JournalDirectory {
                                 .mapToLong(SnapshotFile::position)
                                 .filter(position -> position >= first)
                                 .min()
-                                .orElseThrow(() -> new ToolException("the journal in " + directory
-                                        + " begins at position " + Text.count(first)
-                                        + ", and no snapshot tells the state there; restore one from a backup"));
+                                .orElseThrow(
+                                        () -> new ToolException(
+                                                "the journal in " + directory
+                                                        + " begins at position " + Text.count(first)
+                                                        + ", and no snapshot has the state at that position; restore one from a backup"));
     }
 }

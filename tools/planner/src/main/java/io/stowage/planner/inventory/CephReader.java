@@ -174,7 +174,7 @@ final class CephReader implements SystemReader {
             final long weight = Fields.scaled(osd, TIB, "crush_weight");
             if (isEstimated && weight > 0) {
                 findings.note(
-                        "The file has no size for these OSDs, so their CRUSH weight stands in for it (weight 1.0 = 1 TiB)",
+                        "The file has no size for these OSDs, so their CRUSH weight is used instead (weight 1.0 = 1 TiB)",
                         name(osd));
             }
             if (place.node().isEmpty()) {

@@ -116,7 +116,7 @@ final class CsvFigures {
             return 0;
         }
         if (unit.isEmpty()) {
-            throw fault(row, column, "has no unit; tell it by " + option);
+            throw fault(row, column, "has no unit; specify it with " + option);
         }
         try {
             if (column == header.size() || !(unit.equals("%") || unit.equals(FRACTION))) {
@@ -145,8 +145,7 @@ final class CsvFigures {
         if (percentages.add(column)
                 && numbers(column).allMatch(number -> number.matches("0?[.,]\\d+|[01]([.,]0+)?"))
                 && numbers(column).anyMatch(number -> !number.matches("[0.,]+"))) {
-            throw fault(
-                    row, column, "may be a percentage or a fraction; tell it by --used-unit % or --used-unit fraction");
+            throw fault(row, column, "may be a percentage or a fraction; use --used-unit % or --used-unit fraction");
         }
     }
 
@@ -167,9 +166,7 @@ final class CsvFigures {
         final String mark = either.group(1);
         if (decimalMarks.size() != 1) {
             throw fault(
-                    row,
-                    column,
-                    "may have decimals or thousands; tell what stands before decimals by --decimal point or --decimal comma");
+                    row, column, "may have a decimal or a thousands separator; use --decimal point or --decimal comma");
         }
         return written.replace(mark, decimalMarks.contains(mark) ? "." : "");
     }

@@ -110,7 +110,8 @@ final class CsvReader implements SystemReader {
                     return;
                 }
                 findings.note(
-                        "Equal rows count as a disk each (a column 'disk' with names tells them apart)", place.node());
+                        "Equal rows count as a disk each (a column 'disk' with names distinguishes them)",
+                        place.node());
             }
             final long size = diskSize(row, count);
             final long used = used(row, size > Inventory.MAX_BYTES / count ? Long.MAX_VALUE : size * count, count);
@@ -157,7 +158,7 @@ final class CsvReader implements SystemReader {
                 throw figures.fault(
                         row,
                         CsvColumn.SIZE,
-                        "may be of each disk or of all " + count + "; tell it by --column 'disk-size=" + heading
+                        "may be of each disk or of all " + count + "; use --column 'disk-size=" + heading
                                 + "' or --column 'total-size=" + heading + "'");
             }
             return figures.size(row) / (header.size() == CsvColumn.TOTAL_SIZE ? count : 1);

@@ -118,8 +118,8 @@ final class Findings {
     private String agreed(final Place node, final String level, final String one, final String other) {
         if (!one.isEmpty() && !other.isEmpty() && !one.equals(other)) {
             throw new ToolException(
-                    words.node() + ' ' + node.node() + " stands in " + level + ' ' + one + " and in " + level + ' '
-                            + other + "; correct one, or plan without " + level + "s by --" + level + "-from none");
+                    words.node() + ' ' + node.node() + " is in " + level + ' ' + one + " and in " + level + ' ' + other
+                            + "; correct one, or plan without " + level + "s by --" + level + "-from none");
         }
         return one.isEmpty() ? other : one;
     }
@@ -150,8 +150,8 @@ final class Findings {
         }
         final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
         if (known == null) {
-            note("The files do not tell the redundancy: " + Redundancy.USUAL
-                    + " are assumed; tell another by --redundancy 2 or 4+2");
+            note("The files do not give the redundancy: " + Redundancy.USUAL
+                    + " are assumed; change this with --redundancy 2 or 4+2");
         }
         final List<String> sentences = new ArrayList<>();
         notes.forEach((sentence, names) -> sentences.add(sentence + (names.isEmpty() ? "" : ": " + some(names)) + '.'));
@@ -164,7 +164,7 @@ final class Findings {
         }
         final Long ppm = hints.fillPpm();
         if (ppm == null) {
-            note("Taken as empty, for their use is not told (--fill 60% tells it)", disk.title());
+            note("Assumed to be empty, because their usage is not given (set it with --fill 60%)", disk.title());
             return disk;
         }
         note("Estimated as " + Text.percent(ppm, 1_000_000) + " full, by --fill", disk.title());
@@ -177,7 +177,7 @@ final class Findings {
             case MAINTENANCE -> note("In maintenance, and taking no new data", disk.title());
             case DRAINING -> note("Being emptied, and taking no new data", disk.title());
             case DOWN -> note("Down, and taken as lost", disk.title());
-            case OUT -> note("Out of service, and not counted in fill and room", disk.title());
+            case OUT -> note("Out of service, and not counted in usage and free space", disk.title());
         }
     }
 
@@ -187,7 +187,7 @@ final class Findings {
         final boolean hasZones =
                 all.stream().anyMatch(disk -> !disk.place().zone().isEmpty());
         if (!hasRacks) {
-            note("No racks are told: "
+            note("No racks are given: "
                     + (hasZones
                             ? "the " + words.node() + "s of each zone count as one rack"
                             : "copies are kept apart by " + words.node() + " only"));
@@ -195,10 +195,10 @@ final class Findings {
         for (final Disk disk : all) {
             final Place place = disk.place();
             if ((hasRacks && place.rack().isEmpty()) || place.rack().equals("/default-rack")) {
-                note("Nobody told the rack of these " + words.node() + "s, which count as one rack", place.node());
+                note("No rack is given for these " + words.node() + "s, which count as one rack", place.node());
             }
             if (hasZones && place.zone().isEmpty()) {
-                note("Nobody told the zone of these " + words.node() + "s, which count as one zone", place.node());
+                note("No zone is given for these " + words.node() + "s, which count as one zone", place.node());
             }
         }
     }

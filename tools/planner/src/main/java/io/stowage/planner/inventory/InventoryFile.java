@@ -80,7 +80,8 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
             throw new ToolException(path + ": you may not read it", e);
         } catch (final IOException e) {
             throw new ToolException(
-                    path + ": " + (Files.isDirectory(path) ? "it is a folder; name the files in it" : e.getMessage()),
+                    path + ": "
+                            + (Files.isDirectory(path) ? "it is a directory; name the files in it" : e.getMessage()),
                     e);
         }
         return text.toString();

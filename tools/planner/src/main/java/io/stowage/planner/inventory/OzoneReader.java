@@ -51,7 +51,7 @@ final class OzoneReader implements SystemReader {
         }
         findings.note("Ozone lists no single disks: each datanode counts as one");
         if (!hasPlainList) {
-            findings.note("Ozone tells sizes only of datanodes that are healthy and in service; add the output of"
+            findings.note("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
                     + " 'ozone admin datanode list --all --json' to have the others named");
         }
         datanodes.forEach((id, datanode) -> add(id, datanode, findings));
@@ -79,7 +79,8 @@ final class OzoneReader implements SystemReader {
         final String operation = Fields.text(datanode, "opState", "persistedOpState");
         final String health = Fields.text(datanode, "healthState");
         if (capacity(datanode) == Disk.UNKNOWN) {
-            findings.note("Left out, for Ozone tells no size", host + " (" + (health + ' ' + operation).strip() + ')');
+            findings.note(
+                    "Left out, because Ozone reports no size", host + " (" + (health + ' ' + operation).strip() + ')');
             return;
         }
         final long used = Fields.scaled(datanode, 1, "ozoneUsed", "used");

@@ -58,7 +58,7 @@ final class SeaweedReader implements SystemReader {
             findings.redundancy(most);
             if (listing.copies.size() > 1 && hints.redundancy() == null) {
                 findings.note("Volumes differ in their replication: the highest, " + most
-                        + ", is taken; --redundancy tells another");
+                        + ", is used; change this with --redundancy");
             }
         }
     }
@@ -109,7 +109,7 @@ final class SeaweedReader implements SystemReader {
                 findings.note("Erasure-coded shards are not in SeaweedFS's sums: the use is too low by their size");
             } else if (limit.find()) {
                 volumeBytes = Long.parseLong(limit.group(1)) << 20;
-                findings.note("SeaweedFS tells no sizes of disks: they are estimated as the most volumes times "
+                findings.note("SeaweedFS reports no disk sizes: they are estimated as the most volumes times "
                         + Text.bytes(volumeBytes));
             } else if (sum.matches()) {
                 close(sum.group(1).equals("Disk") ? Long.parseLong(sum.group(2)) : Disk.UNKNOWN);
