@@ -550,7 +550,7 @@ class ClusterCommandsTest {
                 .contains("-9.8 %", "total: 1 chunk, 0 segments, 0 B allocated of 1 TiB raw");
         assertThat(chunks("--sort", "-vs-mean", "--limit", "1")).containsExactly("2");
         assertThat(server.run("node", "show", "n2").text())
-                .startsWith("node      2: n2, 10.0.0.2\nplace     zone z1, rack r2\nstate     HEALTHY\nheard     ")
+                .startsWith("node      2: n2, 10.0.0.2\nplace     zone z1, rack r2\nstate     HEALTHY\nlast seen ")
                 .contains(" ago, ", "space     724 GiB free on chunks that take new data\n", "10.0.0.2:10201")
                 .doesNotContain("10.0.0.1");
         assertThat(values(server.run("node", "show", "n2", "--json").json().get("disks"), "segments"))

@@ -78,7 +78,7 @@ class RecoveryCommandsTest {
     void shouldRefuseWhatIsNoCapability() {
         assertThat(server.run("capability", "hold", "64").err())
                 .contains("'64' is not a capability: give its number, 0 to 63");
-        assertThat(server.run("capability", "hold", "snapshots").err()).contains("'snapshots' is no capability");
+        assertThat(server.run("capability", "hold", "snapshots").err()).contains("'snapshots' is not a capability");
     }
 
     @Test

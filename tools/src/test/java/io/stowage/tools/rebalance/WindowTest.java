@@ -35,14 +35,14 @@ class WindowTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            25:00-06:00        | a time that no day has
-            22:60-06:00        | a time that no day has
-            13pm-2am           | a time that no day has
-            9-5pm              | behind both times
-            22:00              | no span of hours, day or time zone
-            1-2 3-4            | one span of hours
-            mon-frx            | no span of hours, day or time zone
-            1-2 UTC+19         | no span of hours, day or time zone
+            25:00-06:00        | an invalid time of day
+            22:60-06:00        | an invalid time of day
+            13pm-2am           | an invalid time of day
+            9-5pm              | after both times
+            22:00              | not a time range, day or time zone
+            1-2 3-4            | one time range
+            mon-frx            | not a time range, day or time zone
+            1-2 UTC+19         | not a time range, day or time zone
             1-2 UTC +01:00     | one time zone
             Europe/Berlin      | hours or days are missing
             never              | stowage rebalance pause
