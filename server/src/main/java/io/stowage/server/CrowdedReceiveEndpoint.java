@@ -5,6 +5,7 @@ import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_PAD;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
 
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
@@ -30,6 +31,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
     /** So that one socket does not keep the driver from everything else. */
     static final int MAX_DATAGRAMS = 256;
+
+    private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
 
     private final Received received;
     private final DriverNews news;
@@ -85,8 +88,23 @@ final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
             final int transportIndex) {
         if (length > DataHeaderFlyweight.HEADER_LENGTH) {
             news.heard();
+        } else if (revokesCatchUpReplay(header, buffer, length)) {
+            return length;
         }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /**
+     * The leader's archive revokes a catch-up replay as soon as the follower has recorded it. If the follower has not added the live log as
+     * a second destination by then, its image closes with entries that the service has not read, and the consensus module waits for the
+     * service for ever. So that heartbeat is dropped, as the network might have done: the leader stops the catch-up by a message anyway.
+     */
+    private boolean revokesCatchUpReplay(
+            final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length) {
+        return hasDestinationControl()
+                && header.streamId() == LOG_STREAM
+                && DataHeaderFlyweight.isHeartbeat(buffer, length)
+                && DataHeaderFlyweight.isRevoked(buffer);
     }
 
     private void takeWhatWaits(final int transportIndex) {
