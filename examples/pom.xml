@@ -23,6 +23,11 @@
       <artifactId>stowage-server</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

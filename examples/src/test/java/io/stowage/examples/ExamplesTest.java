@@ -8,8 +8,6 @@ import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -49,23 +47,7 @@ class ExamplesTest {
 
     private void launchServer(final Secrets known) {
         secrets = known;
-        final StandaloneServer.Context context = new StandaloneServer.Context()
-                .directory(directory.resolve("server"))
-                .limits(Limits.small())
-                .maxCommandBytes(64 << 10)
-                .idleStrategy(IdleStrategyKind.BACKOFF)
-                .secrets(secrets)
-                .endpoint("localhost:0")
-                .datagramPort(0);
-        context.media().termBufferLength(1 << 20);
-        context.sessions().responseTermBufferLength(256 << 10);
-        context.journal()
-                .cycleBytes(4 << 20)
-                .blockBytes(1 << 20)
-                .maxBatchBytes(128 << 10)
-                .reserveBytes(0)
-                .minFreeBytes(1 << 20);
-        server = StandaloneServer.launch(context);
+        server = SmallServer.launch(directory.resolve("server"), secrets);
     }
 
     private StandaloneServer server() {

@@ -19,7 +19,7 @@ final class Http {
     private Http() {}
 
     /** A wrong request gets 400, one that the state does not allow 409, and a failure 500. */
-    static void serve(final String ip, final int port, final Handler handler) throws IOException {
+    static HttpServer serve(final String ip, final int port, final Handler handler) throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true");
         final HttpServer server = HttpServer.create(new InetSocketAddress(ip, port), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -44,6 +44,7 @@ final class Http {
             }
         });
         server.start();
+        return server;
     }
 
     static byte[] text(final String text) {

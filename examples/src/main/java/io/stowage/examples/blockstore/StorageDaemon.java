@@ -1,8 +1,8 @@
 package io.stowage.examples.blockstore;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.ChunkClient;
-import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkMeasurement;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  *
  * A segment that is older than the Generation asked for has missed a write, and is refused with 409.
  */
-public final class StorageDaemon {
+public final class StorageDaemon implements AutoCloseable {
     private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d*)");
 
     private final Path directory;
@@ -35,31 +35,28 @@ public final class StorageDaemon {
     private final long capacityBytes;
     private final int chunk;
     private final ChunkClient client;
+    private final HttpServer http;
 
-    private StorageDaemon(final String... args) throws IOException {
+    StorageDaemon(final String... args) throws IOException {
         directory = Files.createDirectories(Path.of(args[2]));
         files = new SegmentFiles(directory);
         capacityBytes = Volume.parseSize(args[3]);
         final int port = Integer.parseInt(args[6]);
         final String rack = args.length > 7 ? args[7] : "rack-1";
         client = ChunkClient.connect(new ChunkClient.Context()
-                .session(new SessionContext()
-                        .channel(args[0])
-                        .secretsFile(Path.of(args[1]))
-                        .incarnation(System.currentTimeMillis())
-                        .errorHandler(Errors::tell))
+                .session(Sessions.to(args[0], args[1]))
                 .registration(new ChunkRegistration(args[4], args[5], "zone-1", rack, "", port, "", 0, 0))
                 .directory(directory)
                 .probe(this::measure));
         chunk = client.chunk();
-        Http.serve(args[5], port, this::answer);
+        http = Http.serve(args[5], port, this::answer);
         System.out.println("chunk " + chunk + " serves " + directory);
     }
 
     /** Runs until it is killed, or the server has no more use for it. */
     public static void main(final String... args) throws InterruptedException {
         if (args.length != 7 && args.length != 8) {
-            System.err.println("usage: StorageDaemon datagram:HOST:5708 SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
+            System.err.println("usage: StorageDaemon CHANNEL SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
             System.exit(2);
         }
         Errors.watchThreads();
@@ -71,7 +68,7 @@ public final class StorageDaemon {
         System.exit(1);
     }
 
-    private void keepAlive() throws InterruptedException {
+    void keepAlive() throws InterruptedException {
         while (client.state() != ChunkState.STOPPED && !client.isDiskGoneTold()) {
             if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
                 client.diskGone(directory + " has lost its files");
@@ -80,6 +77,12 @@ public final class StorageDaemon {
             Thread.sleep(50);
         }
         System.err.println("chunk " + chunk + " is lost or removed");
+    }
+
+    @Override
+    public void close() {
+        http.stop(0);
+        client.close();
     }
 
     private void measure(final ChunkMeasurement measurement) {

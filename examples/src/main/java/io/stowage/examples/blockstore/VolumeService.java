@@ -27,18 +27,13 @@ public final class VolumeService {
     /** Runs until it is killed, or the server refuses it for good. */
     public static void main(final String... args) throws InterruptedException {
         if (args.length != 6) {
-            System.err.println("usage: VolumeService aeron:udp?endpoint=HOST:5707 SECRETS ID TABLE NBD-PORT HTTP-PORT");
+            System.err.println("usage: VolumeService CHANNEL SECRETS ID TABLE NBD-PORT HTTP-PORT");
             System.exit(2);
         }
         Errors.watchThreads();
         try {
-            final SessionContext session = new SessionContext()
-                    .channel(args[0])
-                    .secretsFile(Path.of(args[1]))
-                    .embeddedDriver(true)
-                    .senderId(Integer.parseInt(args[2]))
-                    .incarnation(System.currentTimeMillis())
-                    .errorHandler(Errors::tell);
+            final SessionContext session =
+                    Sessions.to(args[0], args[1]).embeddedDriver(true).senderId(Integer.parseInt(args[2]));
             final Volumes volumes = new Volumes(session, new Table(Path.of(args[3])));
             NbdServer.start(Integer.parseInt(args[4]), volumes);
             Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> answer(volumes, request));

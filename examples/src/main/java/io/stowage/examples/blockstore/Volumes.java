@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write goes to all current replicas, and is answered when two have it and the table knows of the one that has not.
  */
-final class Volumes {
+final class Volumes implements AutoCloseable {
     private static final int REPLICAS_FOR_A_WRITE = 2;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
 
@@ -56,6 +56,11 @@ final class Volumes {
         while (!keeper.isStopped()) {
             wait(keeper.poll() > 0 ? 1 : 10);
         }
+    }
+
+    @Override
+    public synchronized void close() {
+        keeper.close();
     }
 
     synchronized Map<String, Volume> all() {
@@ -152,7 +157,8 @@ final class Volumes {
         }
         final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
         try {
-            while (!allocated.isDone()) {
+            // Polls here, because run() may be asleep for 10 ms, before the request and again before the reply.
+            for (keeper.poll(); !allocated.isDone(); keeper.poll()) {
                 pause(startNs);
             }
         } finally {
@@ -237,6 +243,6 @@ final class Volumes {
         if (System.nanoTime() - startNs > PATIENCE_NS) {
             throw new IOException("too few replicas answer; see stowage health");
         }
-        wait(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1) ? 2 : 100);
+        wait(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1) ? 1 : 100);
     }
 }

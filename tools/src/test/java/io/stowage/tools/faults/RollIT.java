@@ -2,21 +2,14 @@ package io.stowage.tools.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.TlsFiles;
-import io.stowage.faults.Authority;
-import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
 import io.stowage.tools.Program;
 import io.stowage.tools.ServerProcess;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.faults.BlockStore.Daemon;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,9 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(1_800)
 class RollIT {
-    /** Member m runs on the first node of rack m + 1. */
-    private static final List<Integer> MEMBER_NODES = List.of(1, 3, 5);
-
     @TempDir
     private Path scratch;
 
@@ -47,35 +37,20 @@ class RollIT {
     private List<String> connect = List.of();
 
     @BeforeEach
-    void start() throws IOException, GeneralSecurityException {
+    void start() {
         BlockStoreFaults.assumePrograms();
-        final Authority authority = new Authority(scratch.resolve("ca"));
-        final List<String> hosts =
-                MEMBER_NODES.stream().map(BlockStore::address).toList();
-        final Authority.Issued issued =
-                authority.issue("members", "/CN=members", "IP:" + String.join(",IP:", hosts), 30);
-        final int port = FreePorts.inARow(10);
-        fleet = MemberFleet.configured(scratch.resolve("members"), member ->
-                """
-                cluster.node = "node%d"
-                tls.endpoint = "%s:%d"
-                tls.certificate = "%s"
-                tls.key = "%s"
-                """.formatted(MEMBER_NODES.get(member), hosts.get(member), port, issued.certificate(), issued.key()));
-        fleet.awaitCaughtUp();
-        fleet.awaitLevel(true);
-        final String channel =
-                hosts.stream().map(host -> host + ':' + port).collect(Collectors.joining(",", "tls:", ""));
+        final TlsCluster cluster = TlsCluster.start(scratch);
+        fleet = cluster.fleet();
         connect = List.of(
                 "--connect",
-                channel,
+                cluster.channel(),
                 "--tls-ca",
-                authority.ca().toString(),
+                cluster.ca().toString(),
                 "--secrets",
                 fleet.root().resolve("secrets.operator").toString(),
                 "--timeout",
                 "20");
-        store = new BlockStore(scratch, fleet.root(), channel, channel, "1G", trust(authority));
+        store = cluster.blockStore(scratch, "1G");
         store.order("config", "set", "TOPOLOGY_STABLE_MS", "2s");
         store.order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "15s");
         for (int i = 2; i < BlockStore.DISKS; i++) {
@@ -138,7 +113,7 @@ class RollIT {
         fleet.awaitLeaderOtherThan(member);
         assertThat(run("node", "roll", "--by", "rack", "--run", "false").complaint(ExitCode.FAILED))
                 .contains("the stop lock is held by", "node roll, pid");
-        final String other = "node" + MEMBER_NODES.get((member + 1) % MemberFleet.MEMBERS);
+        final String other = "node" + TlsCluster.MEMBER_NODES.get((member + 1) % MemberFleet.MEMBERS);
         assertThat(run("node", "may-stop", other, "--hold", "5m").complaint(ExitCode.FAILED))
                 .contains("would lose the majority", "already down");
 
@@ -191,19 +166,6 @@ class RollIT {
                 .collect(Collectors.toMap(
                         row -> row.get("chunk").asInt(),
                         row -> row.get("incarnation").asLong()));
-    }
-
-    /** Options that make a JVM trust the authority, because the example has no setting for it. */
-    private List<String> trust(final Authority authority) throws IOException, GeneralSecurityException {
-        final KeyStore trusted = KeyStore.getInstance("JKS");
-        trusted.load(null, null);
-        trusted.setCertificateEntry(
-                "ca", new TlsFiles(null, authority.ca(), null).chain().getFirst());
-        final Path file = scratch.resolve("trust.jks");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            trusted.store(out, new char[0]);
-        }
-        return List.of("-Djavax.net.ssl.trustStore=" + file);
     }
 
     private Cli.Result run(final String... args) {

@@ -1,0 +1,86 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.SessionContext;
+import io.stowage.codecs.Role;
+import io.stowage.examples.SmallServer;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/** A server, storage daemons and the volumes in the test's process. No thread polls the keeper between requests. */
+final class LocalStore implements AutoCloseable {
+    final Path directory;
+
+    private final StandaloneServer server;
+    private final List<StorageDaemon> daemons = new ArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private long incarnation;
+    private Volumes volumes;
+
+    /** Disk N is chunk N on node N. */
+    LocalStore(final Path directory, final int disks, final String size) throws IOException {
+        this.directory = directory;
+        final Secrets secrets = Secrets.generate(new SecureRandom());
+        SecretsFile.write(secretsFile(Role.CHUNK), secrets.only(Role.CHUNK));
+        SecretsFile.write(secretsFile(Role.EXTENT_MANAGER), secrets.only(Role.EXTENT_MANAGER));
+        server = SmallServer.launch(directory.resolve("server"), secrets);
+        final int port = FreePorts.inARow(10) + 1;
+        for (int n = 1; n <= disks; n++) {
+            final StorageDaemon daemon = new StorageDaemon(
+                    "datagram:localhost:" + server.datagramPort(),
+                    secretsFile(Role.CHUNK).toString(),
+                    disk(n).toString(),
+                    size,
+                    "node" + n,
+                    "127.0.0." + n,
+                    String.valueOf(port));
+            daemons.add(daemon);
+            final var _ = threads.submit(() -> {
+                daemon.keepAlive();
+                return daemon;
+            });
+        }
+        volumes = connect();
+    }
+
+    Volumes volumes() {
+        return volumes;
+    }
+
+    Path disk(final int n) {
+        return directory.resolve("disk" + n);
+    }
+
+    private Path secretsFile(final Role role) {
+        return directory.resolve("secrets." + role);
+    }
+
+    private Volumes connect() throws IOException {
+        final SessionContext session = Sessions.to(
+                        "aeron:ipc", secretsFile(Role.EXTENT_MANAGER).toString())
+                .aeronDirectoryName(server.aeronDirectoryName())
+                .connectTimeoutNs(TimeUnit.MINUTES.toNanos(2))
+                .senderId(1)
+                .incarnation(++incarnation);
+        return new Volumes(session, new Table(directory.resolve("table")));
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+        CloseHelper.close(volumes);
+        CloseHelper.closeAll(daemons);
+        server.close();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.stowage.examples.blockstore;
+
+import org.jspecify.annotations.NullMarked;
