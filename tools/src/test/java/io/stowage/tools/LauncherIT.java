@@ -13,11 +13,15 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final String FIND = ROOT.resolve(".mvn/find-jdk.sh").toString();
+    private static final String LOAD_MACHINE_CODE =
+            "-XX:+UnlockDiagnosticVMOptions -XX:+AOTAdapterCaching -Xlog:aot+codecache+init=info";
 
     @TempDir
     private Path scratch;
@@ -106,11 +112,17 @@ class LauncherIT {
         final Path caches = Files.createDirectories(scratch.resolve("caches/stowage"));
         final Map<String, String> plain =
                 Map.of("XDG_CACHE_HOME", scratch.resolve("caches").toString());
-        final Map<String, String> logged = new HashMap<>(plain);
-        logged.put("STOWAGE_OPTS", "-Xlog:aot=info:stderr");
+        final Map<String, String> logged = with(plain, "STOWAGE_OPTS", "-Xlog:aot=info:stderr");
+        final SoftAssertions softly = new SoftAssertions();
         try (TestServer running = TestServer.launch(server)) {
             assertThat(running.clusterId()).isNotEmpty();
             final String[] status = {installed, "status", "--json", "--timeout", "60", "--dir", server.toString()};
+
+            // Where the loaded classes cannot be recorded, the command runs without.
+            final List<String> onAFullDisk = new ArrayList<>(List.of("sh", "-c", "ulimit -f 8000; exec \"$@\"", "sh"));
+            onAFullDisk.addAll(List.of(status));
+            assertRuns(softly, "a full disk", plain, onAFullDisk.toArray(String[]::new));
+            assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
             // The first one notes what it loads, and says nothing of that.
             final Ended first = run(scratch, plain, status);
@@ -127,12 +139,75 @@ class LauncherIT {
                     .contains("Opened AOT cache " + caches(caches).getFirst());
             assertThat(Cli.parse(second.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
 
+            assertStartsWhateverTheCacheHolds(softly, installed, caches(caches).getFirst(), plain);
+            softly.assertAll();
+
             // Other libraries are another build, whose first command makes a cache of its own.
             Files.createSymbolicLink(lib.resolve("more.jar"), anyJar(lib));
             final Ended third = run(scratch, logged, installed, "--version");
             assertThat(third.status()).isZero();
             assertThat(third.err()).doesNotContain("startup-");
         }
+    }
+
+    private void assertStartsWhateverTheCacheHolds(
+            final SoftAssertions softly, final String launcher, final Path cache, final Map<String, String> plain)
+            throws Exception {
+        final String[] version = {launcher, "--version"};
+        softly.assertThat(run(scratch, with(plain, "STOWAGE_OPTS", LOAD_MACHINE_CODE), version)
+                        .out())
+                .as("machine code, which another processor may not run")
+                .doesNotContain("AOT code entries");
+        assertRuns(softly, "no sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), version);
+        assertRuns(softly, "another archive", with(plain, "JAVA_TOOL_OPTIONS", "-XX:SharedArchiveFile=x"), version);
+
+        final byte[] whole = Files.readAllBytes(cache);
+        final byte[] zeroed = whole.clone();
+        Arrays.fill(zeroed, 1 << 20, whole.length / 2, (byte) 0);
+        final byte[] foreign = new String(whole, StandardCharsets.ISO_8859_1)
+                .replaceFirst("Server VM", "Client VM")
+                .getBytes(StandardCharsets.ISO_8859_1);
+        for (final Map.Entry<String, byte[]> damaged : Map.of(
+                        "empty",
+                        new byte[0],
+                        "truncated",
+                        Arrays.copyOf(whole, whole.length / 2),
+                        "partly zeroed",
+                        zeroed,
+                        "of another JVM",
+                        foreign)
+                .entrySet()) {
+            Files.delete(cache);
+            Files.write(cache, damaged.getValue());
+            assertRuns(softly, damaged.getKey(), plain, version);
+        }
+
+        // Unlike a read-only directory, this stops root too.
+        final Path bin = Files.createDirectory(scratch.resolve("read-only"));
+        assertThat(Files.writeString(bin.resolve("rm"), "#!/bin/sh\nexit 1\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
+        assertRuns(softly, "outdated and undeletable", with(plain, "PATH", bin + ":" + System.getenv("PATH")), version);
+        Files.write(cache, whole);
+    }
+
+    private void assertRuns(
+            final SoftAssertions softly,
+            final String when,
+            final Map<String, String> variables,
+            final String... command)
+            throws Exception {
+        final Ended ended = run(scratch, variables, command);
+        softly.assertThat(ended.status()).as(when).isZero();
+    }
+
+    private static Map<String, String> with(
+            final Map<String, String> variables, final String name, final String value) {
+        final Map<String, String> more = new HashMap<>(variables);
+        more.put(name, value);
+        return more;
     }
 
     @Test
@@ -164,7 +239,7 @@ class LauncherIT {
 
         final Ended second = run(
                 scratch,
-                Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout"),
+                Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout " + LOAD_MACHINE_CODE),
                 installed,
                 "serve",
                 "--dir",
@@ -178,7 +253,9 @@ class LauncherIT {
         assertThat(second.out())
                 .contains("io.stowage.server.ServerAssembly source: shared objects file")
                 .as("what waits for a scrape or a recording")
-                .doesNotContain("JvmMetrics source", "BatchEvent source: file");
+                .doesNotContain("JvmMetrics source", "BatchEvent source: file")
+                .as("machine code")
+                .doesNotContain("AOT code entries");
     }
 
     private static List<Path> caches(final Path folder) throws IOException {
