@@ -134,7 +134,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(96);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(104);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(205);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -192,7 +192,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(96);
+        return static_cast<std::uint16_t>(104);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1252,6 +1252,74 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *modesVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t modesVersionId() SBE_NOEXCEPT
+    {
+        return 26;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t modesVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool modesVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= modesVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t modesVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 96;
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t modesVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t modesVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 96, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    EmHeartbeatReply &modesVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 96, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
     class Quotas
     {
     private:
@@ -2287,6 +2355,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("safetyVersion": )";
     builder << +writer.safetyVersion();
+
+    builder << ", ";
+    builder << R"("modesVersion": )";
+    builder << +writer.modesVersion();
 
     builder << ", ";
     {

@@ -134,7 +134,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(19);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(27);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(303);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -192,7 +192,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(19);
+        return static_cast<std::uint16_t>(27);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -697,6 +697,74 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *modesVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t modesVersionId() SBE_NOEXCEPT
+    {
+        return 7;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t modesVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool modesVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= modesVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t modesVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 19;
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t modesVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t modesVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t modesVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 19, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ModeChanged &modesVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 19, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const ModeChanged &_writer)
@@ -736,6 +804,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("performanceLoadPpm": )";
     builder << +writer.performanceLoadPpm();
+
+    builder << ", ";
+    builder << R"("modesVersion": )";
+    builder << +writer.modesVersion();
 
     builder << '}';
 

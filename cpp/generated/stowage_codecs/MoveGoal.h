@@ -33,6 +33,7 @@ public:
     {
         NONE = static_cast<std::uint8_t>(0),
         SPREAD = static_cast<std::uint8_t>(1),
+        LOCALITY = static_cast<std::uint8_t>(2),
         SBE_UNKNOWN = static_cast<std::uint8_t>(255),
         NULL_VALUE = static_cast<std::uint8_t>(255)
     };
@@ -43,6 +44,7 @@ public:
         {
             case static_cast<std::uint8_t>(0): return NONE;
             case static_cast<std::uint8_t>(1): return SPREAD;
+            case static_cast<std::uint8_t>(2): return LOCALITY;
             case static_cast<std::uint8_t>(255): return NULL_VALUE;
         }
 
@@ -55,6 +57,7 @@ public:
         {
             case NONE: return "NONE";
             case SPREAD: return "SPREAD";
+            case LOCALITY: return "LOCALITY";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

@@ -35,6 +35,7 @@ public:
         SINK = static_cast<std::uint8_t>(1),
         ELEVATE = static_cast<std::uint8_t>(2),
         TEMPORARY = static_cast<std::uint8_t>(3),
+        RECLASSIFY = static_cast<std::uint8_t>(4),
         SBE_UNKNOWN = static_cast<std::uint8_t>(255),
         NULL_VALUE = static_cast<std::uint8_t>(255)
     };
@@ -47,6 +48,7 @@ public:
             case static_cast<std::uint8_t>(1): return SINK;
             case static_cast<std::uint8_t>(2): return ELEVATE;
             case static_cast<std::uint8_t>(3): return TEMPORARY;
+            case static_cast<std::uint8_t>(4): return RECLASSIFY;
             case static_cast<std::uint8_t>(255): return NULL_VALUE;
         }
 
@@ -61,6 +63,7 @@ public:
             case SINK: return "SINK";
             case ELEVATE: return "ELEVATE";
             case TEMPORARY: return "TEMPORARY";
+            case RECLASSIFY: return "RECLASSIFY";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

@@ -119,6 +119,10 @@ public:
         SPREAD_REPAIR_SUSPENDED = static_cast<std::uint16_t>(88),
         STOP_LOCK_HELD = static_cast<std::uint16_t>(89),
         UNKNOWN_DOMAIN = static_cast<std::uint16_t>(90),
+        ELEVATE_LOAD_EXCEEDED = static_cast<std::uint16_t>(91),
+        LOCAL_NODE_UNAVAILABLE = static_cast<std::uint16_t>(92),
+        LOCALITY_SUSPENDED = static_cast<std::uint16_t>(93),
+        REPLICA_IS_LOCAL = static_cast<std::uint16_t>(94),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -216,6 +220,10 @@ public:
             case static_cast<std::uint16_t>(88): return SPREAD_REPAIR_SUSPENDED;
             case static_cast<std::uint16_t>(89): return STOP_LOCK_HELD;
             case static_cast<std::uint16_t>(90): return UNKNOWN_DOMAIN;
+            case static_cast<std::uint16_t>(91): return ELEVATE_LOAD_EXCEEDED;
+            case static_cast<std::uint16_t>(92): return LOCAL_NODE_UNAVAILABLE;
+            case static_cast<std::uint16_t>(93): return LOCALITY_SUSPENDED;
+            case static_cast<std::uint16_t>(94): return REPLICA_IS_LOCAL;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -315,6 +323,10 @@ public:
             case SPREAD_REPAIR_SUSPENDED: return "SPREAD_REPAIR_SUSPENDED";
             case STOP_LOCK_HELD: return "STOP_LOCK_HELD";
             case UNKNOWN_DOMAIN: return "UNKNOWN_DOMAIN";
+            case ELEVATE_LOAD_EXCEEDED: return "ELEVATE_LOAD_EXCEEDED";
+            case LOCAL_NODE_UNAVAILABLE: return "LOCAL_NODE_UNAVAILABLE";
+            case LOCALITY_SUSPENDED: return "LOCALITY_SUSPENDED";
+            case REPLICA_IS_LOCAL: return "REPLICA_IS_LOCAL";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }

@@ -495,11 +495,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(31));
+            dimensions.blockLength(static_cast<std::uint16_t>(39));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 31;
+            m_blockLength = 39;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -513,7 +513,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 31;
+            return 39;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1066,6 +1066,74 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *localBytesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t localBytesId() SBE_NOEXCEPT
+        {
+            return 12;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t localBytesSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool localBytesInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= localBytesSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t localBytesEncodingOffset() SBE_NOEXCEPT
+        {
+            return 31;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t localBytesNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT64;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t localBytesMinValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint64_t localBytesMaxValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0xfffffffffffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t localBytesEncodingLength() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD std::uint64_t localBytes() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT64_C(0xffffffffffffffff);
+            }
+
+            std::uint64_t val;
+            std::memcpy(&val, m_buffer + m_offset + 31, sizeof(std::uint64_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+        }
+
+        Rows &localBytes(const std::uint64_t value) SBE_NOEXCEPT
+        {
+            std::uint64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+            std::memcpy(m_buffer + m_offset + 31, &val, sizeof(std::uint64_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -1101,6 +1169,10 @@ public:
             builder << ", ";
             builder << R"("priority": )";
             builder << '"' << writer.priority() << '"';
+
+            builder << ", ";
+            builder << R"("localBytes": )";
+            builder << +writer.localBytes();
 
             builder << '}';
 

@@ -495,11 +495,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(33));
+            dimensions.blockLength(static_cast<std::uint16_t>(37));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 33;
+            m_blockLength = 37;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -513,7 +513,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 33;
+            return 37;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1420,6 +1420,74 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *localNodeMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t localNodeId() SBE_NOEXCEPT
+        {
+            return 22;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t localNodeSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool localNodeInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= localNodeSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t localNodeEncodingOffset() SBE_NOEXCEPT
+        {
+            return 33;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t localNodeNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t localNodeMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t localNodeMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t localNodeEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t localNode() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 33, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Items &localNode(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 33, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
         class Exclude
         {
         private:
@@ -2043,6 +2111,10 @@ public:
             builder << ", ";
             builder << R"("strictSpread": )";
             builder << '"' << writer.strictSpread() << '"';
+
+            builder << ", ";
+            builder << R"("localNode": )";
+            builder << +writer.localNode();
 
             builder << ", ";
             {

@@ -28,7 +28,7 @@ constexpr std::size_t kOverhead = 256;
 constexpr std::size_t kEntryLength = 64;
 
 /// The longest of the entries that are spread over several frames.
-constexpr std::size_t kRowLength = codecs::SpaceDelta::Rows::sbeBlockLength();
+constexpr std::size_t kRowLength = codecs::ReportSpaceRows::Rows::sbeBlockLength();
 
 /// A number in the type of whichever field takes it.
 struct AsField {

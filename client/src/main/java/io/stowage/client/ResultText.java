@@ -118,6 +118,13 @@ public final class ResultText {
                 "no chunk that would spread the extent better has free space below HIGH_WATER_PPM; add capacity";
             case SPREAD_REPAIR_SUSPENDED ->
                 "moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later";
+            case ELEVATE_LOAD_EXCEEDED ->
+                "the pool's PERFORMANCE tier would pass ELEVATE_LOAD_PPM; wait until data has sunk";
+            case LOCAL_NODE_UNAVAILABLE ->
+                "the volume's node has a replica already, or no chunk with free space below LOCALITY_LOAD_PPM; add capacity there";
+            case LOCALITY_SUSPENDED ->
+                "the tier is too full for locality moves, more urgent copies come first, or moves are paused; ask again later";
+            case REPLICA_IS_LOCAL -> "the replica is on the node where its volume is attached; move another segment";
             case STOP_LOCK_HELD ->
                 "another operation holds the stop lock for " + Math.ceilDiv(found, 1_000)
                         + " s more; wait for it to end";

@@ -68,6 +68,7 @@
       <validValue name="SINK" description="Moving down from PERFORMANCE to CAPACITY">1</validValue>
       <validValue name="ELEVATE" description="Moving up from CAPACITY to PERFORMANCE">2</validValue>
       <validValue name="TEMPORARY" description="Replacement for a replica that dropped out while data is written">3</validValue>
+      <validValue name="RECLASSIFY" sinceVersion="4" description="Another priority or provision for segments that stay where they are: one extent, on exactly its existing chunks and in their order. Needs feature level 4">4</validValue>
     </enum>
     <enum name="BalanceState" encodingType="uint8" sinceVersion="3" description="Whether a tier of a pool is being balanced, or why not">
       <validValue name="EVEN" description="No chunk is far enough off its target">0</validValue>
@@ -83,6 +84,8 @@
       <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
       <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first. Clients before version 0.4 get STARTING">11</validValue>
       <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first. Clients before version 0.4 get STARTING">12</validValue>
+      <validValue name="WAITS_FOR_LOCALITY" sinceVersion="4" description="Moves that bring replicas to their volumes' nodes come first. Clients before version 0.4 get STARTING">13</validValue>
+      <validValue name="TOO_FULL" sinceVersion="4" description="Only of locality: the tier is so full that balance takes precedence">14</validValue>
     </enum>
     <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="What a plan wants of a chunk">
       <validValue name="SHARES" description="It should be as full as the others">0</validValue>
@@ -112,7 +115,8 @@
     </enum>
     <enum name="MoveGoal" encodingType="uint8" sinceVersion="4" description="What a move has to achieve">
       <validValue name="NONE" description="Nothing in particular">0</validValue>
-      <validValue name="SPREAD" description="The segment must share a zone, rack, brick or node with fewer segments of its extent, and with more at no level">1</validValue>
+      <validValue name="SPREAD" description="The preferred zone must gain a segment that it lacks, or the segment must share a zone, rack, brick or node with fewer segments of its extent, and with more at no level">1</validValue>
+      <validValue name="LOCALITY" description="The replica must go to localNode, which has none, and keep the spread and the preferred zone's share">2</validValue>
     </enum>
     <enum name="SpreadReportState" encodingType="uint8" sinceVersion="4" description="Whether the spread report of an extent manager can be relied on">
       <validValue name="NO_DATA" description="It has neither segments nor reservations, so none is needed">0</validValue>
@@ -194,8 +198,8 @@
       <validValue name="NOT_ALLOWED" description="Nothing is steered: below feature level 3, and before the first tick">0</validValue>
       <validValue name="LOW" description="Below 60 % full: locality and topology first, then balance">1</validValue>
       <validValue name="MEDIUM" description="From 60 %: locality and topology first, then balance">2</validValue>
-      <validValue name="HIGH" description="From 75 %: balance first">3</validValue>
-      <validValue name="VERY_HIGH" description="From 90 %: only balance">4</validValue>
+      <validValue name="HIGH" description="From 75 %: topology first, then balance; no locality moves">3</validValue>
+      <validValue name="VERY_HIGH" description="From 90 %: balance first">4</validValue>
     </enum>
     <enum name="DrainMode" encodingType="uint8" description="How hard to sink data out of the performance tier">
       <validValue name="OFF" description="Not at all">0</validValue>
@@ -328,6 +332,10 @@
       <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
       <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
       <validValue name="UNKNOWN_DOMAIN" sinceVersion="4" description="No such zone, rack or brick; found: the id">90</validValue>
+      <validValue name="ELEVATE_LOAD_EXCEEDED" sinceVersion="4" description="The pool's PERFORMANCE tier would pass ELEVATE_LOAD_PPM; expected: bytes that are left below it, found: bytes of one extent">91</validValue>
+      <validValue name="LOCAL_NODE_UNAVAILABLE" sinceVersion="4" description="The replica stays: the volume's node has one already, or has no chunk that can take it and stay at or below LOCALITY_LOAD_PPM">92</validValue>
+      <validValue name="LOCALITY_SUSPENDED" sinceVersion="4" description="No locality move is granted in this tier of the pool at present: it is too full, more urgent copies come first, or moves are paused; ask again later">93</validValue>
+      <validValue name="REPLICA_IS_LOCAL" sinceVersion="4" description="The replica stays: it is on its volume's node, and its chunk is not full enough to give it up; try another segment of the chunk">94</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -365,6 +373,10 @@
       <validValue name="MODE_STAY_MS" sinceVersion="3" description="Minimum time before a mode of migrate, drain or elevate is relaxed again, milliseconds">32</validValue>
       <validValue name="DISK_HEALTH_SHARE_PPM" sinceVersion="3" description="Share of the chunks that are emptied at once for their health score, and beyond which worn and hot disks keep their full score; at least one chunk, parts per million; 0: degraded disks are only reported">33</validValue>
       <validValue name="BALANCE_WAITS_FOR_RECOVERY" sinceVersion="4" description="1: no segment is moved for balance in a pool while rebuilds can make progress there; 0: balance runs beside them">34</validValue>
+      <validValue name="SINK_SLOW_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data left out, from which it sinks in mode SLOW, parts per million">35</validValue>
+      <validValue name="SINK_NORMAL_PPM" sinceVersion="4" description="The same for mode NORMAL, parts per million">36</validValue>
+      <validValue name="SINK_FAST_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data included, from which it sinks in mode FAST, parts per million">37</validValue>
+      <validValue name="ELEVATE_LOAD_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier up to which extents are elevated, parts per million">38</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -671,6 +683,7 @@
       <field name="priority" id="15" type="Priority" description="Priority"/>
       <field name="partial" id="16" type="BooleanType" description="Grant what fits instead of refusing the item"/>
       <field name="strictSpread" id="17" type="BooleanType" description="Refuse rather than put two segments into one zone while the pool has a zone without a segment of the extent; the same for racks, then bricks. The pool has the domains of all its registered chunks, whatever their state, space and tiers; where a zone is preferred, zones may be shared. Refused so: NO_DOMAIN"/>
+      <field name="localNode" id="22" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached. Unless a chunk is preferred, its emptiest chunk is; 0: none"/>
       <group name="exclude" id="18" dimensionType="groupSizeEncoding" description="Chunks not to be used">
         <field name="chunk" id="19" type="uint32" description="Chunk id"/>
       </group>
@@ -712,6 +725,7 @@
       <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
       <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="The move is one of those that a heartbeat's reply asked for: it is granted only towards a chunk that should gain"/>
       <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="What a move has to achieve, or be refused. Not sent: NONE"/>
+      <field name="localNode" id="24" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached: a replica there stays, and a rebuild or drain goes there if it has none; 0: none. Not read for erasure codes"/>
       <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, unresponsive ones too. A replica needs one that keeps alive, a shard k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
@@ -750,6 +764,7 @@
       <field name="tier" id="9" type="Tier" description="Tier"/>
       <field name="provision" id="10" type="Provision" description="Provision"/>
       <field name="priority" id="11" type="Priority" description="Priority"/>
+      <field name="localBytes" id="12" type="uint64" presence="optional" sinceVersion="4" description="Of these bytes, replicas on the node where their volume is attached. Balance leaves them there. Not part of the checksum"/>
     </group>
   </sbe:message>
 
@@ -827,6 +842,13 @@
       <field name="movesDone" id="14" type="uint32" description="Segments moved for spread since the present repair began"/>
       <field name="rebuilds" id="15" type="uint32" description="Segments whose rebuild runs or only waits for its turn"/>
       <field name="tier" id="16" type="Tier" description="Tier"/>
+      <field name="local" id="23" type="uint32" description="Replicated extents of attached volumes with a replica on that node"/>
+      <field name="remote" id="24" type="uint32" description="The same without one"/>
+      <field name="localityWaiting" id="25" type="uint32" description="Of these, extents that wait for a move there"/>
+      <field name="localityRefused" id="26" type="uint32" description="Of these, extents whose last move there was refused or failed"/>
+      <field name="sinkBytes" id="27" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
+      <field name="sinksRefused" id="28" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
+      <field name="pinsRefused" id="29" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
     </group>
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
       <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
@@ -1134,6 +1156,7 @@
     <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, what is left of earlier moves is void; 0: none"/>
     <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
     <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
+    <field name="modesVersion" id="26" type="int64" sinceVersion="4" description="Changes whenever the modes of a pool do, which PoolsReply lists; 0: below feature level 4"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -1359,6 +1382,14 @@
       <field name="pool" id="4" type="uint32" description="Pool id"/>
       <field name="chunks" id="5" type="uint32" description="Chunks in it"/>
       <field name="name" id="6" type="Name" description="Name"/>
+      <field name="capacityBytes" id="7" type="uint64" sinceVersion="4" description="Size of its CAPACITY tier. All five sizes leave out chunks that are LOST or being removed"/>
+      <field name="capacityAllocatedBytes" id="8" type="uint64" sinceVersion="4" description="Allocated there, reservations included"/>
+      <field name="performanceBytes" id="9" type="uint64" sinceVersion="4" description="Size of its PERFORMANCE tier"/>
+      <field name="performanceAllocatedBytes" id="10" type="uint64" sinceVersion="4" description="Allocated there, reservations included"/>
+      <field name="pinnedBytes" id="11" type="uint64" sinceVersion="4" description="Of that, PRIORITIZED data"/>
+      <field name="migrate" id="12" type="MigrateStrategy" sinceVersion="4" description="Order of moves in its CAPACITY tier. Below feature level 4 all three modes are those of the cluster"/>
+      <field name="drain" id="13" type="DrainMode" sinceVersion="4" description="How hard to sink"/>
+      <field name="elevate" id="14" type="BooleanType" sinceVersion="4" description="Elevating is allowed"/>
     </group>
   </sbe:message>
 
@@ -1658,6 +1689,14 @@
       <field name="tier" id="17" type="Tier" description="Tier"/>
       <field name="known" id="18" type="BooleanType" description="Every extent manager with data there has a current report. Otherwise other extents may survive less"/>
       <field name="repair" id="19" type="BalanceState" description="Whether poor spread is being repaired, or why not. EVEN: no report counts any; BLOCKED: all moves were refused"/>
+      <field name="local" id="20" type="uint32" description="Replicated extents of attached volumes with a replica on that node"/>
+      <field name="remote" id="21" type="uint32" description="The same without one"/>
+      <field name="localityWaiting" id="22" type="uint32" description="Of these, extents that wait for a move there"/>
+      <field name="localityRefused" id="23" type="uint32" description="Of these, extents whose last move there was refused or failed"/>
+      <field name="sinkBytes" id="24" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
+      <field name="sinksRefused" id="25" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
+      <field name="pinsRefused" id="26" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
+      <field name="locality" id="27" type="BalanceState" description="Whether replicas are being moved to their volumes' nodes, or why not. EVEN: no report counts any that wait or were refused; BLOCKED: all moves were refused"/>
     </group>
   </sbe:message>
 
@@ -1697,6 +1736,7 @@
     <field name="elevate" id="4" type="BooleanType" description="Elevating is allowed"/>
     <field name="capacityLoadPpm" id="5" type="uint32" presence="optional" sinceVersion="3" description="How full the CAPACITY tier is, which decides migrate, parts per million"/>
     <field name="performanceLoadPpm" id="6" type="uint32" presence="optional" sinceVersion="3" description="The same of PERFORMANCE, which decides drain and elevate"/>
+    <field name="modesVersion" id="7" type="int64" sinceVersion="4" description="As in EmHeartbeatReply"/>
   </sbe:message>
 
   <sbe:message name="ChunkStateChanged" id="304" description="State of a chunk changed">

@@ -304,6 +304,9 @@ final class CommandDispatcher {
                     planner.onTick(command);
                     modes.onTick(command);
                 }
+                if (tables.cluster.level() >= RulesLevel.V0_4) {
+                    quotas.enforceElevateLimit(command);
+                }
             }
             case SessionClosedDecoder.TEMPLATE_ID -> {
                 sessionClosed.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());

@@ -117,6 +117,18 @@ public interface ExtentListener {
     }
 
     /**
+     * How much of a chunk's data is on the node where its volume is attached; asked for each row of each space report. Balance plans to leave that much there.
+     * Call {@link ExtentProtocol#reportSpace} when it changes because a volume has moved. Not read below feature level 4.
+     *
+     * @param chunk      id.
+     * @param spaceClass number of {@link SpaceClass}.
+     * @return nominal bytes of such replicas.
+     */
+    default long localBytes(final int chunk, final int spaceClass) {
+        return 0;
+    }
+
+    /**
      * Which chunks should own a lease, as {@link ExtentProtocol#findLeaseOwners} asked.
      *
      * @param correlationId of the question.
@@ -227,6 +239,18 @@ public interface ExtentListener {
      * @param elevate whether elevating is allowed.
      */
     default void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
+
+    /**
+     * The modes of one pool. Called for every pool in each session, and whenever the modes of any pool have changed. Never called below feature level 4,
+     * where {@link #onModes} holds for all pools.
+     *
+     * @param pool    id.
+     * @param migrate the order of moves in its CAPACITY tier.
+     * @param drain   how hard to sink data out of its PERFORMANCE tier.
+     * @param elevate whether elevating is allowed.
+     */
+    default void onPoolModes(
+            final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
      * The server has changed a mode, because of these loads; {@link #onModes} has told the modes. Not told where the event is lost and a heartbeat brings the news.

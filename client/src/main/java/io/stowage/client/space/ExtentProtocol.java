@@ -64,6 +64,7 @@ public final class ExtentProtocol {
     private final RequestStates states;
     private final ReplyAdapter replies;
     private final SpreadReporting spread;
+    private final PoolModeListing poolModes;
     private final CommandIdentity identity;
     private final long requestTimeoutNs;
 
@@ -96,6 +97,7 @@ public final class ExtentProtocol {
                 new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas, lease);
         queries = new Queries(identity);
         spread = new SpreadReporting(queries);
+        poolModes = new PoolModeListing(queries, listener);
         this.identity = identity;
         requestTimeoutNs = settings.requestTimeoutNs();
         states = new RequestStates(
@@ -103,7 +105,7 @@ public final class ExtentProtocol {
         moves = new MoveQuotas(listener);
         heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease, moves);
         replies = new ReplyAdapter(
-                identity, listener, connector, heartbeat, lastTold, report, states, running, quotas, spread);
+                identity, listener, connector, heartbeat, lastTold, report, states, running, quotas, spread, poolModes);
     }
 
     /**
@@ -145,6 +147,7 @@ public final class ExtentProtocol {
         report.onDisconnected();
         running.onDisconnected();
         states.queue().onDisconnected();
+        poolModes.onDisconnected();
         spread.onDisconnected();
     }
 
@@ -180,6 +183,7 @@ public final class ExtentProtocol {
                 + deltas.poll(out, nowNs)
                 + running.poll(out, nowNs)
                 + spread.poll(out, nowNs)
+                + poolModes.poll(out, nowNs)
                 + moves.poll(nowNs)
                 + states.queue().poll(nowNs)
                 + report.poll(out, nowNs);

@@ -6,6 +6,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class Queries {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final LeaseOwnerQueryEncoder query = new LeaseOwnerQueryEncoder();
     private final ChunksQueryEncoder chunksQuery = new ChunksQueryEncoder();
+    private final PoolsQueryEncoder poolsQuery = new PoolsQueryEncoder();
 
     Queries(final CommandIdentity identity) {
         this.identity = identity;
@@ -44,6 +46,13 @@ final class Queries {
         Blank.message(chunksQuery, buffer, messageHeader);
         identity.writeTo(chunksQuery.header(), correlationId);
         return send(out, chunksQuery.after(after).encodedLength(), correlationId);
+    }
+
+    long pools(final FrameSink out, final int after) {
+        final long correlationId = identity.nextCorrelationId();
+        Blank.message(poolsQuery, buffer, messageHeader);
+        identity.writeTo(poolsQuery.header(), correlationId);
+        return send(out, poolsQuery.after(after).encodedLength(), correlationId);
     }
 
     private long send(final FrameSink out, final int encodedLength, final long correlationId) {

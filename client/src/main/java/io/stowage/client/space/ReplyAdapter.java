@@ -12,6 +12,7 @@ import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.LeaseOwnerHintDecoder;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.ModeChangedDecoder;
+import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReportSpaceReplyDecoder;
@@ -37,6 +38,7 @@ final class ReplyAdapter {
     private final RunningRepositions running;
     private final CommandQuotas quotas;
     private final SpreadReporting spread;
+    private final PoolModeListing poolModes;
     private final FrameReader reader = new FrameReader();
     private final CommandReplyDecoder commandReply = new CommandReplyDecoder();
     private final ConnectEmReplyDecoder connectReply = new ConnectEmReplyDecoder();
@@ -54,6 +56,7 @@ final class ReplyAdapter {
     private final TopologyChangedDecoder topologyChanged = new TopologyChangedDecoder();
     private final ChunkStateChangedDecoder chunkChanged = new ChunkStateChangedDecoder();
     private final SafetyChangedDecoder safetyChanged = new SafetyChangedDecoder();
+    private final PoolsReplyDecoder pools = new PoolsReplyDecoder();
     private long unmatched;
 
     ReplyAdapter(
@@ -66,8 +69,10 @@ final class ReplyAdapter {
             final RequestStates requests,
             final RunningRepositions running,
             final CommandQuotas quotas,
-            final SpreadReporting spread) {
+            final SpreadReporting spread,
+            final PoolModeListing poolModes) {
         this.spread = spread;
+        this.poolModes = poolModes;
         this.identity = identity;
         this.listener = listener;
         this.connector = connector;
@@ -149,6 +154,7 @@ final class ReplyAdapter {
             }
             case ModeChangedDecoder.TEMPLATE_ID -> {
                 modeChanged.wrapAndApplyHeader(frame, offset, reader.header());
+                poolModes.onVersion(modeChanged.modesVersion());
                 lastTold.modes(modeChanged.migrate(), modeChanged.drain(), modeChanged.elevate() == BooleanType.TRUE);
                 if (modeChanged.capacityLoadPpm() != ModeChangedDecoder.capacityLoadPpmNullValue()) {
                     lastTold.performanceLoad(modeChanged.performanceLoadPpm());
@@ -185,6 +191,8 @@ final class ReplyAdapter {
                         .onSafetyVersion(safetyChanged
                                 .wrapAndApplyHeader(frame, offset, reader.header())
                                 .safetyVersion());
+            case PoolsReplyDecoder.TEMPLATE_ID ->
+                poolModes.onReply(pools.wrapAndApplyHeader(frame, offset, reader.header()));
             case ChunksReplyDecoder.TEMPLATE_ID -> {
                 if (!spread.listing().onReply(frame, offset, reader.header())) {
                     listener.onEvent(reader.templateId(), frame, offset, length);
@@ -207,6 +215,7 @@ final class ReplyAdapter {
     private void onHeartbeatReply(final EmHeartbeatReplyDecoder reply) {
         if (heartbeat.awaits(reply.header().correlationId())) {
             spread.listing().onSafetyVersion(reply.safetyVersion());
+            poolModes.onVersion(reply.modesVersion());
             heartbeat.onReply(reply);
         } else {
             unmatched++;

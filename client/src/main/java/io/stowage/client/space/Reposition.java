@@ -51,11 +51,13 @@ public final class Reposition {
     private int redundancyLeft;
     private int volumePriority;
     private int preferredZone;
+    private int localNode;
     private int preferred;
     private int[] sources = NO_CHUNKS;
     private int[] excluded = NO_CHUNKS;
     private boolean isForBalance;
     private boolean isForSpread;
+    private boolean isForLocality;
     private boolean failsRepeatedly;
     private @Nullable Object attachment;
 
@@ -128,10 +130,7 @@ public final class Reposition {
      * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
      */
     public Reposition forBalance() {
-        if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
-            throw new IllegalStateException(
-                    "only a Reposition.move can be marked for balance, and only before it is queued");
-        }
+        requireIdleMove("balance");
         isForBalance = true;
         return this;
     }
@@ -149,10 +148,7 @@ public final class Reposition {
      * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
      */
     public Reposition forSpread() {
-        if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
-            throw new IllegalStateException(
-                    "only a Reposition.move can be marked for spread, and only before it is queued");
-        }
+        requireIdleMove("spread");
         isForSpread = true;
         return this;
     }
@@ -160,6 +156,31 @@ public final class Reposition {
     /** {@return whether it is {@link #forSpread}} */
     public boolean isForSpread() {
         return isForSpread;
+    }
+
+    /**
+     * The move has to bring the replica to its {@link #localNode}. It goes behind those for spread and before those for balance. Refused for anything but a
+     * slot, it leaves the queue: {@link ExtentListener#onMoveRefused}. Needs feature level 4; below it the server takes it for an ordinary move.
+     *
+     * @return this.
+     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     */
+    public Reposition forLocality() {
+        requireIdleMove("locality");
+        isForLocality = true;
+        return this;
+    }
+
+    /** {@return whether it is {@link #forLocality}} */
+    public boolean isForLocality() {
+        return isForLocality;
+    }
+
+    private void requireIdleMove(final String goal) {
+        if (kind != RepositionKind.MIGRATE || state != State.IDLE) {
+            throw new IllegalStateException(
+                    "only a Reposition.move can be marked for " + goal + ", and only before it is queued");
+        }
     }
 
     /**
@@ -241,6 +262,18 @@ public final class Reposition {
      */
     public Reposition preferZone(final int zone) {
         preferredZone = zone;
+        return this;
+    }
+
+    /**
+     * The node where the extent's volume is attached. A replica there stays unless its chunk is nearly full, and a rebuild or a drain goes there if it has
+     * none. Ignored for erasure codes. Not read below feature level 4.
+     *
+     * @param node id; 0: none.
+     * @return this.
+     */
+    public Reposition localNode(final int node) {
+        localNode = node;
         return this;
     }
 
@@ -364,14 +397,14 @@ public final class Reposition {
         return rank() == other.rank() && redundancyLeft == other.redundancyLeft;
     }
 
-    /** Rebuilds, then evacuations and the application's own moves, then spread, then balance. */
+    /** Rebuilds, then evacuations and the application's own moves, then spread, locality and balance. */
     int rank() {
-        return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 3 : isForSpread ? 2 : 1;
+        return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 4 : isForLocality ? 3 : isForSpread ? 2 : 1;
     }
 
     /** Whether a refusal ends it: a picker finds it again if it is still wanted. */
     boolean isOptional() {
-        return isForBalance || isForSpread;
+        return isForBalance || isForSpread || isForLocality;
     }
 
     /** Whether it is a rebuild that nothing but a lack of slots holds up. */
@@ -435,12 +468,13 @@ public final class Reposition {
                 .redundancyLeft(redundancyLeft)
                 .volumePriority(volumePriority)
                 .prefer(preferred)
-                .preferZone(preferredZone);
+                .preferZone(preferredZone)
+                .localNode(localNode);
         if (isForBalance) {
             request.forBalance();
         }
-        if (isForSpread) {
-            request.goal(MoveGoal.SPREAD);
+        if (isForSpread || isForLocality) {
+            request.goal(isForLocality ? MoveGoal.LOCALITY : MoveGoal.SPREAD);
         }
         if (data > 0) {
             request.erasureCode(data, parity);

@@ -22,7 +22,8 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Segments that wait to be rebuilt or moved. Each is asked for in its turn; those that find no free slot wait, and when the server tells that one is free at a
  * chunk, the first of those that can be read there is asked for at once. So none that could run waits for others that cannot.
  *
- * <p>The order: missing segments, then those that are moved, then those {@link Reposition#forSpread for spread}, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
+ * <p>The order: missing segments, then those that are moved, then those {@link Reposition#forSpread for spread} and
+ * {@link Reposition#forLocality for locality}, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
  *
  * <p>Each segment that may begin is told by {@link ExtentListener#onReposition}, and ends with {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
  */
@@ -42,7 +43,7 @@ public final class RepositionQueue {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Of the order, from the highest: rank, redundancy that is left, priority of the volume, age. */
-    private static final int AGE_BITS = 45;
+    private static final int AGE_BITS = 44;
 
     /** Slots that are free at a chunk, as told. */
     private record Freed(int chunk, int slots) {}

@@ -121,6 +121,18 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
+     * The node where the extent's volume is attached. A replica there stays unless its chunk is nearly full, and a rebuild or a drain goes there if it has
+     * none. Ignored for erasure codes. Not read below feature level 4.
+     *
+     * @param node id; 0: none.
+     * @return this.
+     */
+    public RepositionRequest localNode(final int node) {
+        item.localNode(node);
+        return this;
+    }
+
+    /**
      * How many segments the extent may still lose.
      *
      * @param segments count.

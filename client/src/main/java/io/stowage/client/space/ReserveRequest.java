@@ -113,6 +113,18 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
+     * The node where the extent's volume is attached. Its emptiest chunk gets the first segment, if its load and the spread allow, and unless a chunk is
+     * {@link #prefer preferred}. Not read below feature level 4.
+     *
+     * @param node id; 0: none.
+     * @return this.
+     */
+    public ReserveRequest localNode(final int node) {
+        item.localNode(node);
+        return this;
+    }
+
+    /**
      * The pool to allocate in.
      *
      * @param id pool id; 0: the default pool.

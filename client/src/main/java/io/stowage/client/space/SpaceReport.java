@@ -225,6 +225,7 @@ final class SpaceReport {
                         base.bytesAt(slot),
                         base.rxSegmentsAt(slot),
                         base.rxBytesAt(slot));
+                rows.localBytes(listener.localBytes(SpaceRows.chunk(key), SpaceRows.spaceClass(key)));
                 count++;
             }
             slot++;

@@ -141,7 +141,14 @@ final class SpreadPublisher {
                 .movesWaiting(count(row.movesWaiting))
                 .movesRefused(count(row.movesRefused))
                 .movesDone(count(moves.movedForSpread(row.pool, row.tier)))
-                .rebuilds(count(rebuilds(row)));
+                .rebuilds(count(rebuilds(row)))
+                .local(0)
+                .remote(0)
+                .localityWaiting(0)
+                .localityRefused(0)
+                .sinkBytes(0)
+                .sinksRefused(0)
+                .pinsRefused(0);
     }
 
     /** An application that runs its own rebuilds names no pool, so they count in each. */

@@ -3,22 +3,26 @@ package io.stowage.codecs.wire;
 import static java.util.Objects.requireNonNull;
 
 import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.GroupSizeEncodingEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ReportSpaceRowsEncoder;
 import io.stowage.codecs.SpaceDeltaEncoder;
 import io.stowage.codecs.SpaceDeltaEncoder.RowsEncoder;
+import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code ReportSpaceRows} and {@code SpaceDelta}: their rows have the same fields, of which those of a delta have a sign. Reusable; allocates
+ * Writes {@code ReportSpaceRows} and {@code SpaceDelta}: their rows begin with the same fields, of which those of a delta have a sign. Reusable; allocates
  * nothing. Not thread-safe.
  */
 public final class SpaceRowsWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final SpaceDeltaEncoder encoder = new SpaceDeltaEncoder();
     private final SpaceDeltaEncoder block = new SpaceDeltaEncoder();
+    private final GroupSizeEncodingEncoder dimensions = new GroupSizeEncodingEncoder();
     private @Nullable RowsEncoder rows;
+    private int rowLength;
     private int rowOffset;
 
     /**
@@ -29,8 +33,12 @@ public final class SpaceRowsWriter {
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final boolean isDelta, final long version) {
         rows = Blank.message(encoder, buffer, messageHeader).rowsCount(RowsEncoder.countMaxValue());
+        rowLength = isDelta ? RowsEncoder.sbeBlockLength() : ReportSpaceRowsEncoder.RowsEncoder.sbeBlockLength();
         if (!isDelta) {
             messageHeader.templateId(ReportSpaceRowsEncoder.TEMPLATE_ID);
+            dimensions
+                    .wrap(buffer, encoder.limit() - RowsEncoder.sbeHeaderSize())
+                    .blockLength(rowLength);
         }
         return block.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
                 .version(version)
@@ -51,7 +59,8 @@ public final class SpaceRowsWriter {
             final long rxSegments,
             final long rxBytes) {
         final RowsEncoder row = requireNonNull(rows).next();
-        rowOffset = Blank.entry(encoder, RowsEncoder.sbeBlockLength());
+        encoder.limit(encoder.limit() - RowsEncoder.sbeBlockLength() + rowLength);
+        rowOffset = Blank.entry(encoder, rowLength);
         row.bytes(bytes)
                 .rxBytes(rxBytes)
                 .chunk(chunk)
@@ -61,6 +70,18 @@ public final class SpaceRowsWriter {
                 .provision(SpaceClasses.provision(spaceClass))
                 .priority(SpaceClasses.priority(spaceClass));
         return ReportChecksum.ofRow(chunk, spaceClass, segments, bytes, rxSegments, rxBytes);
+    }
+
+    /** Sets how many bytes of the last row are local replicas. Only for the rows of a report. */
+    public void localBytes(final long bytes) {
+        if (rowLength == RowsEncoder.sbeBlockLength()) {
+            throw new IllegalStateException("a delta has no local bytes");
+        }
+        encoder.buffer()
+                .putLong(
+                        rowOffset + ReportSpaceRowsEncoder.RowsEncoder.localBytesEncodingOffset(),
+                        bytes,
+                        ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */

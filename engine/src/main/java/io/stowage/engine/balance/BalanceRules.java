@@ -1,6 +1,7 @@
 package io.stowage.engine.balance;
 
 import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.MigrateStrategy;
 import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.slots.ExtentManagerSilence;
 import io.stowage.engine.spread.SpreadReports;
@@ -70,6 +71,10 @@ public final class BalanceRules {
         } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM)
                 && reports.hasWaitingMoves(pool, tier, nowMs)) {
             return BalanceState.WAITS_FOR_SPREAD;
+        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM)
+                && reports.hasWaitingLocality(pool, tier, nowMs)
+                && locality(pool, tier, nowMs) == BalanceState.RUNNING) {
+            return BalanceState.WAITS_FOR_LOCALITY;
         } else if (isRunning && !isStalled) {
             return BalanceState.RUNNING;
         } else if (!imbalance.canMove() && !searches) {
@@ -87,7 +92,9 @@ public final class BalanceRules {
 
     /** Whether a state is one of those in which balance yields to more urgent copies. */
     public static boolean isYielding(final BalanceState state) {
-        return state == BalanceState.WAITS_FOR_RECOVERY || state == BalanceState.WAITS_FOR_SPREAD;
+        return state == BalanceState.WAITS_FOR_RECOVERY
+                || state == BalanceState.WAITS_FOR_SPREAD
+                || state == BalanceState.WAITS_FOR_LOCALITY;
     }
 
     /** {@link BalanceState#RUNNING} if moves that repair spread are granted now, else why not. They ignore the window. */
@@ -100,6 +107,21 @@ public final class BalanceRules {
             return BalanceState.NO_SLOTS;
         }
         return isTopologyStable(nowMs) ? BalanceState.RUNNING : BalanceState.TOPOLOGY_CHANGING;
+    }
+
+    /** {@link BalanceState#RUNNING} if locality moves are granted now in a tier of a pool, else why not. */
+    public BalanceState locality(final int pool, final int tier, final long nowMs) {
+        final BalanceState forSpread = spreadRepair(nowMs);
+        if (pools.step(pool, PoolTable.Mode.migrate(tier)) >= MigrateStrategy.HIGH.value()) {
+            return BalanceState.TOO_FULL;
+        } else if (forSpread != BalanceState.RUNNING) {
+            return forSpread;
+        } else if (!isInWindow(nowMs)) {
+            return BalanceState.OUTSIDE_WINDOW;
+        } else if (waitsForRecovery(pool, nowMs)) {
+            return BalanceState.WAITS_FOR_RECOVERY;
+        }
+        return reports.hasWaitingMoves(pool, tier, nowMs) ? BalanceState.WAITS_FOR_SPREAD : BalanceState.RUNNING;
     }
 
     /** A rack joins node by node: what went to the first would have to move again. */

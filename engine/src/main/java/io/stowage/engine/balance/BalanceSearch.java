@@ -158,7 +158,8 @@ final class BalanceSearch {
     /** What a sound chunk should give in one plan of the search, bytes as stored. */
     long toGive(final int position) {
         final long levelPpm = Math.min(ChunkLoads.WHOLE_PPM, imbalance.lowestLevelPpm() + get(Feedback.MARGIN_PPM));
-        final long lead = targets.load(position) - ConfigTable.share(targets.capacity(position), levelPpm);
+        final long lead = targets.load(position)
+                - Math.max(targets.floor(position), ConfigTable.share(targets.capacity(position), levelPpm));
         final long extent = config.value(Setting.EXTENT_BYTES);
         return lead < extent ? 0 : Math.max(extent, lead / PLANS_TO_LEVEL);
     }

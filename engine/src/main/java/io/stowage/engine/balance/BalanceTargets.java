@@ -5,6 +5,7 @@ import io.stowage.codecs.Health;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
@@ -16,6 +17,7 @@ import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import java.util.function.IntPredicate;
@@ -33,7 +35,8 @@ import java.util.function.IntPredicate;
  *
  * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. An ailing chunk keeps what it has, or
  * gives what {@link FailingSources} allows. Of the widths in use the one with the
- * narrowest bounds counts; below level 4, the widest. {@link TargetCorrections} adds what sums cannot tell. Allocates nothing.
+ * narrowest bounds counts; below level 4, the widest. A chunk keeps its local replicas, up to {@link LocalChunks#keptPpm}.
+ * {@link TargetCorrections} adds what sums cannot tell. Allocates nothing.
  */
 public final class BalanceTargets {
     /** Halvings that find a level: to a byte in a few GiB. */
@@ -50,6 +53,7 @@ public final class BalanceTargets {
     private final PlanTable plan;
     private final ExtentWidthTable widths;
     private final ChunkLoads chunkLoads;
+    private final SpaceRowTable spaceRows;
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final AilingSources sources;
@@ -59,6 +63,7 @@ public final class BalanceTargets {
     // By position.
     private final long[] loads;
     private final long[] targets;
+    private final long[] floors;
     private final BalanceRole[] roles;
 
     // Sums over the positions of the pool before each.
@@ -74,6 +79,10 @@ public final class BalanceTargets {
     private int pool;
     private int tier;
     private boolean hasThinData;
+
+    /** From this level of fill on, no floor raises a target. */
+    private double highestFloor;
+
     private boolean isAnyBoundBroken;
     private int start;
     private int end;
@@ -94,6 +103,7 @@ public final class BalanceTargets {
         plan = tables.plan;
         widths = tables.extentWidths;
         chunkLoads = tables.loads;
+        spaceRows = tables.spaceRows;
         this.index = index;
         order = index.order();
         sources = new AilingSources(tables, index);
@@ -101,6 +111,7 @@ public final class BalanceTargets {
         corrections = new TargetCorrections(tables);
         loads = new long[chunks.capacity()];
         targets = new long[chunks.capacity()];
+        floors = new long[chunks.capacity()];
         roles = new BalanceRole[chunks.capacity()];
         sharingCapacity = new long[chunks.capacity() + 1];
         leftOutLoad = new long[chunks.capacity() + 1];
@@ -193,6 +204,7 @@ public final class BalanceTargets {
 
     private void collect(final IntPredicate leaves) {
         total = 0;
+        highestFloor = 0;
         for (int position = start; position < end; position++) {
             final int chunk = chunk(position);
             final BalanceRole role = roleOf(chunk, leaves);
@@ -201,6 +213,10 @@ public final class BalanceTargets {
             loads[position] = load;
             targets[position] = role == BalanceRole.LOST || role == BalanceRole.LEAVES ? 0 : load;
             total += load;
+            floors[position] = role == BalanceRole.SHARES ? floorOf(position) : 0;
+            if (floors[position] > 0) {
+                highestFloor = Math.max(highestFloor, (double) floors[position] / capacity(position));
+            }
         }
         if (disks.isAnyAiling() && cluster.level() >= RulesLevel.V0_4) {
             failing.lower(this, targets, widths.inUse(pool, tier));
@@ -214,6 +230,16 @@ public final class BalanceTargets {
             leftOutLoad[position + 1] = leftOutLoad[position] + (isSharing ? 0 : targets[position]);
             stayingLoad[position + 1] = stayingLoad[position] + targets[position];
         }
+    }
+
+    private long floorOf(final int position) {
+        final long nominal = spaceRows.localBytesOn(chunk(position), tier);
+        if (nominal == 0) {
+            return 0;
+        }
+        final long local = ChunkLoads.stored(nominal, chunkLoads.sparsePpm(chunk(position), tier));
+        return Math.min(
+                Math.min(local, loads[position]), ConfigTable.share(capacity(position), LocalChunks.keptPpm(config)));
     }
 
     private BalanceRole roleOf(final int chunk, final IntPredicate leaves) {
@@ -289,7 +315,11 @@ public final class BalanceTargets {
     }
 
     private double unbound(final int from, final int to, final double level) {
-        return level * sum(sharingCapacity, from, to) + sum(leftOutLoad, from, to);
+        double held = level * sum(sharingCapacity, from, to) + sum(leftOutLoad, from, to);
+        for (int position = from; level < highestFloor && position < to; position++) {
+            held += Math.max(0, floors[position] - level * sum(sharingCapacity, position, position + 1));
+        }
+        return held;
     }
 
     private double bounded(final int at, final int from, final int to, final double amount) {
@@ -321,7 +351,7 @@ public final class BalanceTargets {
         if (at == CHUNKS) {
             for (int position = from; position < to; position++) {
                 if (roles[position] == BalanceRole.SHARES) {
-                    targets[position] = Math.round(level * capacity(position));
+                    targets[position] = Math.max(floors[position], Math.round(level * capacity(position)));
                     roles[position] = isBound ? BalanceRole.BOUND : BalanceRole.SHARES;
                 }
             }
@@ -404,6 +434,11 @@ public final class BalanceTargets {
     /** As {@link ChunkLoads} has it, by the weights of this moment, bytes. */
     public long load(final int position) {
         return loads[position];
+    }
+
+    /** What a chunk keeps because it is local, bytes. */
+    long floor(final int position) {
+        return floors[position];
     }
 
     public long target(final int position) {

@@ -5,12 +5,16 @@ import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.ModeChangedEncoder;
+import io.stowage.codecs.PoolsReplyEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.PoolTable.Mode;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
@@ -21,21 +25,24 @@ import io.stowage.engine.state.Tables;
  * What extent managers should migrate first, how hard they should sink, and whether they may elevate, by how full the tiers are.
  *
  * <p>A mode tightens as soon as its threshold is reached, for a full tier refuses writes. It relaxes three points below, and no sooner than {@code MODE_STAY_MS} after its
- * last change.
+ * last change. Below feature level 4 the modes follow the whole cluster; from then on see {@link PoolModes}.
  */
 public final class Modes {
-    private static final long HYSTERESIS_PPM = 30_000;
+    static final long HYSTERESIS_PPM = 30_000;
+    static final long MEDIUM_PPM = 600_000;
 
     // From which fill on each step holds. Step 0 is that of a cluster without the tier.
-    private static final long[] MIGRATE_PPM = {0, 600_000, 750_000, 900_000};
+    private static final long[] MIGRATE_PPM = {0, MEDIUM_PPM, 750_000, 900_000};
     private static final long[] DRAIN_PPM = {300_000, 600_000, 800_000};
     private static final long[] ELEVATE_PPM = {0, 700_000};
 
-    private static final int ELEVATE_ALLOWED = 1;
+    static final int ELEVATE_ALLOWED = 1;
 
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final SteeringTable steering;
+    private final PoolTable pools;
+    private final PoolModes poolModes;
     private final Replies replies;
     private final ModeChangedEncoder changed = new ModeChangedEncoder();
 
@@ -43,21 +50,21 @@ public final class Modes {
         cluster = tables.cluster;
         config = tables.config;
         steering = tables.steering;
+        pools = tables.pools;
+        poolModes = new PoolModes(tables);
         this.replies = replies;
     }
 
     /** A tick, from level 3 of the rules on. */
     public void onTick(final CommandContext command) {
         final long activeMs = command.timestampMs() - cluster.pausedMs();
-        boolean isChanged = follow(Field.MIGRATE, Field.MIGRATE_SINCE, MIGRATE_PPM, SpaceClass.CAPACITY, activeMs);
-        isChanged |= follow(Field.DRAIN, Field.DRAIN_SINCE, DRAIN_PPM, SpaceClass.PERFORMANCE, activeMs);
-        isChanged |= follow(Field.ELEVATE, Field.ELEVATE_SINCE, ELEVATE_PPM, SpaceClass.PERFORMANCE, activeMs);
-        if (isChanged) {
+        if (cluster.level() >= RulesLevel.V0_4 ? poolModes.follow(activeMs) : followCluster(activeMs)) {
             changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                     .position(command.position())
                     .migrate(migrate())
                     .drain(drain())
                     .elevate(elevate())
+                    .modesVersion(version())
                     .capacityLoadPpm(loadPpm(SpaceClass.CAPACITY))
                     .performanceLoadPpm(loadPpm(SpaceClass.PERFORMANCE));
             command.sink()
@@ -68,6 +75,13 @@ public final class Modes {
                             0,
                             MessageHeaderEncoder.ENCODED_LENGTH + changed.encodedLength());
         }
+    }
+
+    private boolean followCluster(final long activeMs) {
+        boolean isChanged = follow(Field.MIGRATE, Field.MIGRATE_SINCE, MIGRATE_PPM, SpaceClass.CAPACITY, activeMs);
+        isChanged |= follow(Field.DRAIN, Field.DRAIN_SINCE, DRAIN_PPM, SpaceClass.PERFORMANCE, activeMs);
+        isChanged |= follow(Field.ELEVATE, Field.ELEVATE_SINCE, ELEVATE_PPM, SpaceClass.PERFORMANCE, activeMs);
+        return isChanged;
     }
 
     private boolean follow(
@@ -97,6 +111,22 @@ public final class Modes {
 
     public BooleanType elevate() {
         return steering.get(Field.ELEVATE) == ELEVATE_ALLOWED ? BooleanType.TRUE : BooleanType.FALSE;
+    }
+
+    /** 0 as long as the pools have no modes of their own. */
+    public long version() {
+        return steering.get(Field.MODES_VERSION);
+    }
+
+    /** Writes the modes that are in force for a pool. */
+    public void encode(final int pool, final PoolsReplyEncoder.RowsEncoder row) {
+        if (version() == 0) {
+            row.migrate(migrate()).drain(drain()).elevate(elevate());
+        } else {
+            row.migrate(MigrateStrategy.get((short) pools.step(pool, Mode.MIGRATE_CAPACITY)))
+                    .drain(DrainMode.get((short) pools.step(pool, Mode.DRAIN)))
+                    .elevate(pools.step(pool, Mode.ELEVATE) == ELEVATE_ALLOWED ? BooleanType.TRUE : BooleanType.FALSE);
+        }
     }
 
     /** How full a tier of the whole cluster is, parts per million. */

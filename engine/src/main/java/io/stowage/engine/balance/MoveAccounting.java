@@ -99,6 +99,11 @@ public final class MoveAccounting {
         return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
     }
 
+    /** Whether locality moves off a chunk are granted now. */
+    public boolean followsVolumes(final int chunk, final int tier, final long nowMs) {
+        return rules.locality(chunks.pool(chunk), tier, nowMs) == BalanceState.RUNNING;
+    }
+
     /** A move for balance was answered. */
     public void answered(final int em, final ResultCode result) {
         ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);

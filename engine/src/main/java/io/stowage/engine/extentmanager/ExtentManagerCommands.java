@@ -179,6 +179,7 @@ public final class ExtentManagerCommands {
                 .drain(modes.drain())
                 .elevate(modes.elevate())
                 .plan(shares.plan())
+                .modesVersion(modes.version())
                 .safetyVersion(safety.current())
                 .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
                 .reportWanted(isReportWanted(em))

@@ -132,23 +132,72 @@ public final class MoveChoice {
         return better == 0 ? fill(chunk, 0) < fill(other, 0) : better > 0;
     }
 
-    /** As {@link #choose}, but only a chunk that spreads the extent better and stays below high water: at the highest level at which there is one. */
-    public int chooseForSpread(final PlacementRequest asked, final int from) {
+    /**
+     * As {@link #choose}, but only a chunk that stays below high water, and is in a preferred zone that lacks its share or spreads the extent better: at the
+     * highest level at which there is one.
+     *
+     * @param local the chunk on the volume's node, which is taken if it qualifies; or {@link RowTable#NONE}.
+     */
+    public int chooseForSpread(final PlacementRequest asked, final int from, final int local) {
         begin(asked, from, MovePurpose.OWN);
         isForSpread = true;
+        if (isZoneShort() && !isInZone(source)) {
+            allowed.begin(request);
+            allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
+            final int found = placeForSpread(local);
+            if (found != RowTable.NONE || awaited != RowTable.NONE) {
+                return found;
+            }
+        }
         for (int level = TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
             if (!spread.isAlone(source, level)) {
                 allowKeepingSpread();
                 spread.improve(whole, source, level);
-                final int found = searchAllowed();
-                if (found != RowTable.NONE) {
-                    return placement.place(found, spread.level());
-                } else if (awaited != RowTable.NONE) {
-                    return RowTable.NONE;
+                final int found = placeForSpread(local);
+                if (found != RowTable.NONE || awaited != RowTable.NONE) {
+                    return found;
                 }
             }
         }
         return refuse(Reason.SPREAD_NOT_IMPROVED);
+    }
+
+    private int placeForSpread(final int local) {
+        final int found = searchAllowed();
+        final int best = found == RowTable.NONE ? awaited : found;
+        // Only if it spreads the extent as well as the best one does, or the segment would move again.
+        if (local != RowTable.NONE
+                && best != RowTable.NONE
+                && whole.contains(order.position(local))
+                && !spread.meetsMore(local, best)
+                && staysBelowHighWater(local)) {
+            awaited = RowTable.NONE;
+            return withSlot(placement.place(local, TopologyOrder.NODE));
+        }
+        return found == RowTable.NONE ? RowTable.NONE : placement.place(found, spread.level());
+    }
+
+    /**
+     * As {@link #choose}, but only the chunk on the volume's node, and only if that keeps the spread and the preferred zone's share.
+     *
+     * @param local that chunk, or {@link RowTable#NONE}.
+     */
+    public int chooseForLocality(final PlacementRequest asked, final int from, final int local) {
+        begin(asked, from, MovePurpose.OWN);
+        if (local == RowTable.NONE || chunks.node(local) == chunks.node(source)) {
+            return refuse(Reason.LOCAL_NODE_UNAVAILABLE);
+        }
+        return keepsSpread(local)
+                ? withSlot(placement.place(local, TopologyOrder.NODE))
+                : refuse(Reason.MOVE_LOWERS_SPREAD);
+    }
+
+    /** Whether balance may take a local replica off a chunk: its disk is degraded, or it stays full enough that locality will not bring one back. */
+    public boolean mayEvict(final PlacementRequest asked, final int from) {
+        final int inTier = SpaceClass.tier(asked.spaceClass());
+        final long left = loads.of(from, inTier) - loads.ofSegment(from, asked.spaceClass(), asked.segmentBytes());
+        return disks.isAiling(from)
+                || left >= ConfigTable.share(space.capacity(from, inTier), LocalChunks.keptPpm(config));
     }
 
     /** As {@link #choose}, off a full chunk that a drain needs: of the chunks with more free space the best by spread, health and free space. */

@@ -213,11 +213,11 @@ public final class PlacementRequest {
         return existingCount + segments;
     }
 
-    int existingCount() {
+    public int existingCount() {
         return existingCount;
     }
 
-    int existing(final int i) {
+    public int existing(final int i) {
         return existing[i];
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.engine.query;
 
+import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
 import io.stowage.codecs.LeaseOwnerReplyEncoder;
@@ -9,22 +10,28 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeHealthTable;
+import io.stowage.engine.state.QuotaTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
  * Which chunks of an extent should own its lease: healthy before ailing, not isolated before isolated, those that reach the others, then those that copy least; equals stay
- * in the order of the question, so that whoever prefers one names it first. Who is silent owns none.
+ * in the order of the question, so that whoever prefers one names it first. Who is silent owns none. From feature level 4 on, chunks that are being removed come last, and sinks count as copies.
  */
 final class LeaseOwnerQueries {
+    private static final int REMOVING = 1 << 27;
     private static final int AILING = 1 << 26;
     private static final int ISOLATED = 1 << 25;
     private static final int UNREACHED = 1 << 19;
     private static final int MOST_RUNNING = UNREACHED - 1;
 
     private final Replies replies;
+    private final ClusterTable cluster;
+    private final QuotaTable quotas;
     private final ChunkTable chunks;
     private final NodeHealthTable paths;
     private final DiskTable disks;
@@ -34,6 +41,8 @@ final class LeaseOwnerQueries {
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
 
     LeaseOwnerQueries(final Tables tables, final Replies replies) {
+        cluster = tables.cluster;
+        quotas = tables.quotas;
         chunks = tables.chunks;
         paths = tables.nodeHealth;
         disks = tables.disks;
@@ -93,9 +102,24 @@ final class LeaseOwnerQueries {
             final int other = chunks.node(segments[i]);
             unreached += paths.complainsOf(node, other) || paths.complainsOf(other, node) ? 1 : 0;
         }
-        return (chunks.isHealthy(chunk) && !disks.isAiling(chunk) ? 0 : AILING)
+        final boolean hasTiering = cluster.level() >= RulesLevel.V0_4;
+        return (hasTiering && chunks.isRemoving(chunk) ? REMOVING : 0)
+                + (chunks.isHealthy(chunk) && !disks.isAiling(chunk) ? 0 : AILING)
                 + (chunks.isolation(chunk) == 0 ? 0 : ISOLATED)
                 + unreached * UNREACHED
-                + Math.min(chunks.slots(chunk), MOST_RUNNING);
+                + Math.min(chunks.slots(chunk) + (hasTiering ? sinks(chunk) : 0), MOST_RUNNING);
+    }
+
+    /** The chunk and the extent managers report the same running sinks, and either report may be the older one. */
+    private int sinks(final int chunk) {
+        int running = 0;
+        int waiting = 0;
+        for (int row = quotas.firstSharing(chunk, CommandKind.SINK.value());
+                row != RowTable.NONE;
+                row = quotas.nextSharing(row)) {
+            running += quotas.runs(row);
+            waiting += quotas.waits(row);
+        }
+        return Math.max(running, chunks.runningSinks(chunk)) + waiting;
     }
 }

@@ -81,7 +81,10 @@ final class SpreadQueries {
             return false;
         }
         sums.sum(place / SpaceClass.TIERS, place % SpaceClass.TIERS, nowMs);
-        return hasCapacity(place) || isUnreported[place] || sums.get(Count.DEGRADED) > 0;
+        return hasCapacity(place)
+                || isUnreported[place]
+                || sums.get(Count.DEGRADED) > 0
+                || sums.get(Count.PINS_REFUSED) > 0;
     }
 
     private boolean hasCapacity(final int place) {
@@ -145,15 +148,22 @@ final class SpreadQueries {
                 .rebuilds(sums.get(Count.REBUILDS))
                 .tier(Tier.get((short) tier))
                 .known(isUnreported[place] ? BooleanType.FALSE : BooleanType.TRUE)
-                .repair(repairState());
+                .repair(stateOf(Count.MOVES_WAITING, Count.MOVES_REFUSED, rules.spreadRepair(nowMs)))
+                .local(sums.get(Count.LOCAL))
+                .remote(sums.get(Count.REMOTE))
+                .localityWaiting(sums.get(Count.LOCALITY_WAITING))
+                .localityRefused(sums.get(Count.LOCALITY_REFUSED))
+                .sinksRefused(sums.get(Count.SINKS_REFUSED))
+                .pinsRefused(sums.get(Count.PINS_REFUSED))
+                .sinkBytes(sums.sinkBytes())
+                .locality(stateOf(Count.LOCALITY_WAITING, Count.LOCALITY_REFUSED, rules.locality(pool, tier, nowMs)));
     }
 
-    private BalanceState repairState() {
-        if (sums.get(Count.MOVES_WAITING) + sums.get(Count.MOVES_REFUSED) == 0) {
+    private BalanceState stateOf(final Count waiting, final Count refused, final BalanceState state) {
+        if (sums.get(waiting) + sums.get(refused) == 0) {
             return BalanceState.EVEN;
         }
-        final BalanceState state = rules.spreadRepair(nowMs);
-        return state == BalanceState.RUNNING && sums.get(Count.MOVES_WAITING) == 0 ? BalanceState.BLOCKED : state;
+        return state == BalanceState.RUNNING && sums.get(waiting) == 0 ? BalanceState.BLOCKED : state;
     }
 
     private void encode(final SurvivalEncoder extents, final Level level) {

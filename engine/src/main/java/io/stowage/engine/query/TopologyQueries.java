@@ -10,12 +10,15 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TopologyQueryDecoder;
 import io.stowage.codecs.TopologyReplyEncoder;
+import io.stowage.engine.balance.Modes;
+import io.stowage.engine.balance.PoolLoads;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
+import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
@@ -28,6 +31,8 @@ final class TopologyQueries {
     private final DomainTable domains;
     private final NodeTable nodes;
     private final PoolTable pools;
+    private final PoolLoads loads;
+    private final Modes modes;
     private final IntPredicate nodeIsUsed;
     private final IntPredicate poolIsUsed;
     private final IntPredicate domainIsUsed;
@@ -44,6 +49,8 @@ final class TopologyQueries {
         domains = tables.domains;
         nodes = tables.nodes;
         pools = tables.pools;
+        loads = new PoolLoads(tables);
+        modes = new Modes(tables, replies);
         this.replies = replies;
         nodeIsUsed = nodes::isUsed;
         poolIsUsed = pools::isUsed;
@@ -101,10 +108,19 @@ final class TopologyQueries {
         poolsReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(poolsReply.header(), query, ResultCode.OK, Reason.NONE);
         poolsReply.next(page.next());
+        loads.sum();
         final PoolsReplyEncoder.RowsEncoder rows = poolsReply.rowsCount(page.count());
         for (int pool = page.first(), left = page.count(); left > 0; pool++) {
             if (pools.isUsed(pool)) {
-                rows.next().pool(pools.id(pool)).chunks(pools.chunks(pool));
+                rows.next()
+                        .pool(pools.id(pool))
+                        .chunks(pools.chunks(pool))
+                        .capacityBytes(loads.capacity(pool, SpaceClass.CAPACITY))
+                        .capacityAllocatedBytes(loads.allocated(pool, SpaceClass.CAPACITY))
+                        .performanceBytes(loads.capacity(pool, SpaceClass.PERFORMANCE))
+                        .performanceAllocatedBytes(loads.allocated(pool, SpaceClass.PERFORMANCE))
+                        .pinnedBytes(loads.pinned(pool));
+                modes.encode(pool, rows);
                 pools.copyName(
                         pool,
                         replies.buffer(),

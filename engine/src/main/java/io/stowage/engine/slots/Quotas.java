@@ -16,6 +16,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -34,6 +35,7 @@ public final class Quotas implements QuotaDivision.Changes {
 
     private final ClusterTable cluster;
     private final ConfigTable config;
+    private final SteeringTable steering;
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final QuotaTable rows;
@@ -46,6 +48,7 @@ public final class Quotas implements QuotaDivision.Changes {
     public Quotas(final Tables tables, final Replies replies) {
         cluster = tables.cluster;
         config = tables.config;
+        steering = tables.steering;
         chunks = tables.chunks;
         ems = tables.ems;
         rows = tables.quotas;
@@ -54,9 +57,11 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     private int limit(final int kind) {
-        final Setting setting =
-                kind == CommandKind.ELEVATE.value() ? Setting.ELEVATE_LIMIT : Setting.SINK_LIMIT_PER_CHUNK;
-        return (int) config.value(setting);
+        if (kind != CommandKind.ELEVATE.value()) {
+            return (int) config.value(Setting.SINK_LIMIT_PER_CHUNK);
+        }
+        final long bound = steering.get(SteeringTable.Field.ELEVATE_BOUND);
+        return (int) Math.min(config.value(Setting.ELEVATE_LIMIT), bound == 0 ? Long.MAX_VALUE : bound - 1);
     }
 
     /** Takes what an extent manager runs and wants, and divides anew what it shares with others. */
@@ -121,7 +126,7 @@ public final class Quotas implements QuotaDivision.Changes {
 
     @Override
     public void allow(final int row, final int commands) {
-        if (rows.allowance(row) == 0) {
+        if (rows.allowance(row) == 0 && cluster.level() < RulesLevel.V0_4) {
             // It must run something before it is asked to pass the slot on.
             rows.reported(row, 0, rows.waits(row));
         }
@@ -199,14 +204,19 @@ public final class Quotas implements QuotaDivision.Changes {
 
     /** Takes back at once what is allowed beyond the limits, which may have been lowered. */
     public void enforceLimits(final CommandContext from) {
-        command = from;
-        speaker = RowTable.NONE;
-        final int elevate = CommandKind.ELEVATE.value();
+        enforceElevateLimit(from);
         final int sink = CommandKind.SINK.value();
-        division.cutTo(CLUSTER, elevate, limit(elevate), this);
         for (int chunk = 0; chunk < chunks.highWater() && rows.count() > 0; chunk++) {
             division.cutTo(chunk, sink, limit(sink), this);
         }
+    }
+
+    /** The same of elevates alone, whose limit follows the free space from feature level 4 on. */
+    public void enforceElevateLimit(final CommandContext from) {
+        command = from;
+        speaker = RowTable.NONE;
+        final int elevate = CommandKind.ELEVATE.value();
+        division.cutTo(CLUSTER, elevate, limit(elevate), this);
     }
 
     private void revoke(final int row) {

@@ -14,6 +14,7 @@ import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.placement.FunnelCount;
+import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.placement.RefusalReason;
@@ -42,6 +43,9 @@ public final class AllocationItem extends ReservationItem {
     private final FormerLimit former;
     private final Speculation speculation;
     private final RefusalReason refusal;
+    private final CandidateIndex candidates;
+    private final LocalChunks localChunks;
+    private final ConversionLimits conversions;
     private Reason outlook = Reason.NONE;
     private int extents;
     private int segmentsPerExtent;
@@ -50,6 +54,12 @@ public final class AllocationItem extends ReservationItem {
     private boolean isBegun;
     private boolean partial;
     private boolean leavesHeadroom;
+    private boolean isReclassified;
+
+    /** Whether {@code ELEVATE_LOAD_PPM} limits it. */
+    private boolean isElevated;
+
+    private int localNode;
     private NewDataLimit limit;
 
     public AllocationItem(
@@ -72,6 +82,9 @@ public final class AllocationItem extends ReservationItem {
         this.speculation = speculation;
         limit = headroom;
         refusal = new RefusalReason(tables, candidates);
+        this.candidates = candidates;
+        localChunks = new LocalChunks(tables, candidates);
+        conversions = new ConversionLimits(tables, candidates);
     }
 
     /**
@@ -94,7 +107,8 @@ public final class AllocationItem extends ReservationItem {
         final int replicas = item.replicas();
         final int data = item.ecData();
         final int parity = item.ecParity();
-        final boolean enumsFit = item.purposeRaw() <= Purpose.TEMPORARY.value()
+        final boolean hasTiering = cluster.level() >= RulesLevel.V0_4;
+        final boolean enumsFit = item.purposeRaw() <= (hasTiering ? Purpose.RECLASSIFY : Purpose.TEMPORARY).value()
                 && (item.tierRaw() | item.provisionRaw() | item.priorityRaw()) <= 1
                 && (item.partialRaw() | item.strictSpreadRaw()) <= 1;
         final boolean protects = item.purpose() == Purpose.TEMPORARY;
@@ -103,6 +117,12 @@ public final class AllocationItem extends ReservationItem {
         partial = item.partial() == BooleanType.TRUE;
         leavesHeadroom = !protects;
         spaceClass = SpaceClass.of(item.tierRaw() & 1, item.provisionRaw() & 1, item.priorityRaw() & 1);
+        isReclassified = hasTiering && item.purpose() == Purpose.RECLASSIFY;
+        isElevated = hasTiering
+                && item.purpose() == Purpose.ELEVATE
+                && SpaceClass.tier(spaceClass) == SpaceClass.PERFORMANCE
+                && SpaceClass.priority(spaceClass) != SpaceClass.PRIORITIZED;
+        localNode = preferId == 0 ? localChunks.node(item.localNode()) : RowTable.NONE;
         segmentsPerExtent = replicas + data + parity;
         segmentBytes = wantedBytes == 0 ? nominalSize.of(data) : wantedBytes;
         final int pool = poolId == 0 ? DEFAULT_POOL_ROW : pools.findById(poolId);
@@ -122,6 +142,8 @@ public final class AllocationItem extends ReservationItem {
             refuse(ResultCode.MALFORMED, Reason.BAD_SIZE, segmentsLeft / segmentsPerExtent, wantedExtents);
         } else if (wantedExtents * segmentsPerExtent > segmentsLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, segmentsLeft, wantedExtents * segmentsPerExtent);
+        } else if (isReclassified && wantedExtents != 1) {
+            refuse(ResultCode.MALFORMED, Reason.BAD_SIZE, 1, wantedExtents);
         } else if (zoneId != 0 && zone == RowTable.NONE) {
             refuse(ResultCode.CONFLICT, Reason.UNKNOWN_ZONE);
         } else if (isNew && cluster.isLicenceExpired(timestampMs)) {
@@ -163,7 +185,11 @@ public final class AllocationItem extends ReservationItem {
             }
         }
         final int segments = count + segmentsPerExtent;
-        if (!protects && segments > Limits.MAX_SEGMENTS_PER_EXTENT) {
+        if (isReclassified) {
+            if (count != segmentsPerExtent) {
+                refuse(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, segmentsPerExtent, count);
+            }
+        } else if (!protects && segments > Limits.MAX_SEGMENTS_PER_EXTENT) {
             refuse(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, Limits.MAX_SEGMENTS_PER_EXTENT, segments);
         }
     }
@@ -171,6 +197,10 @@ public final class AllocationItem extends ReservationItem {
     /** Places extent by extent; an item that is not partial is taken back where it does not go through. */
     void grant() {
         if (!isGranted()) {
+            return;
+        }
+        if (isReclassified) {
+            reclassify();
             return;
         }
         final long drawn = cluster.drawn();
@@ -205,9 +235,30 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
+    /** All segments on their existing chunks, or none. */
+    private void reclassify() {
+        candidates.prepare();
+        for (int i = 0; i < segmentsPerExtent; i++) {
+            final int chunk = request.existing(i);
+            final Reason against = conversions.againstReclassifying(chunk, request.pool(), spaceClass, segmentBytes);
+            if (against != Reason.NONE) {
+                refuse(ResultCode.NO_SPACE, against);
+                return;
+            }
+            grant.segments().set(i, chunk, candidates.order().position(chunk));
+        }
+        if (!grant.beginExtent(segmentsPerExtent)) {
+            refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
+            return;
+        }
+        // What was chosen ahead did not know of these.
+        speculation.forget();
+        grant.add(segmentsPerExtent);
+    }
+
     /** The header of a reply keeps the reason that released versions gave, unless waiting helps and the level is new enough. */
     private void findReason(final int wantedExtents) {
-        if (result() != ResultCode.BUSY) {
+        if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
             outlook = refusal.of(request, wantedExtents);
             if (Refusals.passes(outlook) && cluster.level() >= RulesLevel.V0_3) {
                 reason(outlook);
@@ -220,12 +271,20 @@ public final class AllocationItem extends ReservationItem {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
             return false;
         }
+        final long bytes = segmentsPerExtent * segmentBytes;
+        if (isElevated && conversions.elevateBytes(request.pool()) < bytes) {
+            refuse(ResultCode.NO_SPACE, Reason.ELEVATE_LOAD_EXCEEDED, conversions.elevateBytes(request.pool()), bytes);
+            return false;
+        }
+        if (localNode != RowTable.NONE) {
+            grant.write();
+            request.prefer(localChunks.emptiest(request, localNode));
+        }
         final boolean isChosen = grant.size() == 0 && speculation.take(request, grant.segments());
         if (!isChosen && !choose()) {
             refuseForChunks();
             return false;
         }
-        final long bytes = segmentsPerExtent * segmentBytes;
         final long left = leavesHeadroom ? headroomFor(bytes) : bytes;
         if (left < bytes) {
             if (isChosen) {

@@ -137,7 +137,7 @@ public final class Grant {
     }
 
     /** Brings every table up to date. */
-    private void write() {
+    void write() {
         count();
         writeRows();
     }

@@ -125,9 +125,16 @@ public final class ReportCommands {
         } else if (staged.contains(em, chunk, spaceClass)) {
             open.fault(em, Reason.DUPLICATE_ROW.value(), 0, chunkId);
         } else if (hasRoom(command, em)) {
-            staged.add(open, em, chunk, spaceClass, bytes, rxBytes, (int) segments, (int) rxSegments);
+            final int stagedRow =
+                    staged.add(open, em, chunk, spaceClass, bytes, rxBytes, (int) segments, (int) rxSegments);
+            staged.localBytes(stagedRow, localBytes(row));
         }
         open.addRow(em, ReportChecksum.ofRow(chunkId, spaceClass, segments, bytes, rxSegments, rxBytes));
+    }
+
+    /** They are counted apart from the ledger, and may be ahead of it. */
+    private long localBytes(final ReportSpaceRowsDecoder.RowsDecoder row) {
+        return cluster.level() < RulesLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());
     }
 
     private boolean hasRoom(final CommandContext command, final int em) {

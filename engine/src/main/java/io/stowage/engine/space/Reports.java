@@ -185,6 +185,7 @@ public final class Reports implements Reservations.Dropped {
                 rxBytes - rows.rxBytes(row),
                 rows.dropped(row) + rxEnded);
         rows.inForce(row, bytes, rxBytes, segments, rxSegments);
+        rows.localBytes(row, stays ? staged.localBytes(stagedRow) : 0);
         rows.clearDropped(row);
         rows.staged(row, RowTable.NONE);
     }

@@ -13,6 +13,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.placement.FunnelCount;
+import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.placement.MoveChoice;
 import io.stowage.engine.placement.MovePurpose;
 import io.stowage.engine.placement.Placement;
@@ -61,6 +62,7 @@ public final class RepositionItem extends ReservationItem {
     private final Troubles troubles;
     private final MoveAccounting moves;
     private final MoveChoice moveChoice;
+    private final LocalChunks localChunks;
     private final int[] sources = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private int sourceCount;
@@ -81,8 +83,11 @@ public final class RepositionItem extends ReservationItem {
     /** Null for a rebuild, and below level 3 of the rules. */
     private @Nullable MovePurpose purpose;
 
-    /** A move of the purpose {@link MovePurpose#OWN} that has to improve the spread. */
-    private boolean isForSpread;
+    /** What a move of the purpose {@link MovePurpose#OWN} has to achieve. */
+    private MoveGoal goal = MoveGoal.NONE;
+
+    /** Row of the node where the volume of a replica is attached, or {@link RowTable#NONE}. */
+    private int localNode;
 
     /** A move of the purpose {@link MovePurpose#BALANCE} that makes room for a drain. */
     private boolean freesSpace;
@@ -118,6 +123,7 @@ public final class RepositionItem extends ReservationItem {
         this.slots = slots;
         this.moves = moves;
         moveChoice = new MoveChoice(tables, candidates, placement, this::isFree);
+        localChunks = new LocalChunks(tables, candidates);
     }
 
     /** Starts a command: whether its sender tells when repositions end, and so can hold slots. */
@@ -149,9 +155,13 @@ public final class RepositionItem extends ReservationItem {
         purpose = isMove && replace != RowTable.NONE && cluster.level() >= RulesLevel.V0_3
                 ? moves.purpose(replace, item.forBalance() == BooleanType.TRUE)
                 : null;
-        final MoveGoal goal = cluster.level() >= RulesLevel.V0_4 ? item.goal() : MoveGoal.NONE;
-        isForSpread = goal == MoveGoal.SPREAD && purpose != null && !chunks.isRemoving(replace);
-        purpose = isForSpread ? MovePurpose.OWN : purpose;
+        final MoveGoal asked = cluster.level() >= RulesLevel.V0_4 ? item.goal() : MoveGoal.NONE;
+        final boolean hasGoal = (asked == MoveGoal.SPREAD || asked == MoveGoal.LOCALITY)
+                && purpose != null
+                && !chunks.isRemoving(replace);
+        goal = hasGoal ? asked : MoveGoal.NONE;
+        purpose = hasGoal ? MovePurpose.OWN : purpose;
+        localNode = data == 0 ? localChunks.node(item.localNode()) : RowTable.NONE;
         urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
         freesSpace = purpose == MovePurpose.BALANCE && moves.freesSpace(replace, item.tierRaw() & 1);
         // A segment must not find less room while its chunk lives than once that has died.
@@ -165,7 +175,7 @@ public final class RepositionItem extends ReservationItem {
         }
         final int zone = zoneId == 0 ? RowTable.NONE : domains.findById(DomainTable.ZONE, zoneId);
         request.preferZone(zone);
-        if (!enumsFit || goal == MoveGoal.SBE_UNKNOWN) {
+        if (!enumsFit || asked == MoveGoal.SBE_UNKNOWN) {
             refuse(ResultCode.MALFORMED, Reason.BAD_ENUM);
         } else if (!NominalSize.isResiliency(replicas, data, parity)) {
             final int segments = replicas + data + parity;
@@ -196,7 +206,11 @@ public final class RepositionItem extends ReservationItem {
         decodeExcluded(item.exclude());
         prefer(preferId);
         if (!isMove && cluster.level() >= RulesLevel.V0_3) {
-            request.renew(redundancyLeft > 0);
+            // A rebuild does not wait for a slot on the local node.
+            request.renew(redundancyLeft > 0 && preferId != 0);
+        }
+        if (preferId == 0 && isGranted() && (!isMove || purpose == MovePurpose.EVACUATION)) {
+            request.prefer(localChunks.emptiest(request, localNode));
         }
     }
 
@@ -255,8 +269,14 @@ public final class RepositionItem extends ReservationItem {
         grant.begin(request.pool(), spaceClass, segmentBytes);
         if (purpose == MovePurpose.BALANCE && !moves.isWanted(replace, SpaceClass.tier(spaceClass), timestampMs)) {
             refuseMove(Reason.NOTHING_TO_BALANCE);
-        } else if (isForSpread && !moves.repairsSpread(timestampMs)) {
+        } else if (purpose == MovePurpose.BALANCE && staysLocal()) {
+            refuseMove(Reason.REPLICA_IS_LOCAL);
+            moves.sought(replace, SpaceClass.tier(spaceClass), false);
+        } else if (goal == MoveGoal.SPREAD && !moves.repairsSpread(timestampMs)) {
             refuseMove(Reason.SPREAD_REPAIR_SUSPENDED);
+        } else if (goal == MoveGoal.LOCALITY
+                && !moves.followsVolumes(replace, SpaceClass.tier(spaceClass), timestampMs)) {
+            refuseMove(Reason.LOCALITY_SUSPENDED);
         } else if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
             refuseForSources(em, timestampMs);
         } else if (sourceCount == 0) {
@@ -282,6 +302,14 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
+    /** A drain that needs the space goes before locality. */
+    private boolean staysLocal() {
+        return chunks.node(replace) == localNode
+                && !freesSpace
+                && !localChunks.hasSegment(request, localNode)
+                && !moveChoice.mayEvict(request, replace);
+    }
+
     /** Silent chunks may be back in a moment: data counts as lost only where they would not be enough. */
     private void refuseForSources(final int em, final long timestampMs) {
         if (mayBeThere || leftCount >= neededCount) {
@@ -301,8 +329,9 @@ public final class RepositionItem extends ReservationItem {
     private void refuseMove(final Reason why) {
         refuse(
                 switch (why) {
-                    case MOVE_UPHILL -> ResultCode.NO_SPACE;
-                    case NOTHING_TO_BALANCE, SPREAD_REPAIR_SUSPENDED -> ResultCode.CONFLICT;
+                    case MOVE_UPHILL, LOCAL_NODE_UNAVAILABLE -> ResultCode.NO_SPACE;
+                    case NOTHING_TO_BALANCE, SPREAD_REPAIR_SUSPENDED, LOCALITY_SUSPENDED, REPLICA_IS_LOCAL ->
+                        ResultCode.CONFLICT;
                     default -> ResultCode.NO_DOMAIN;
                 },
                 why);
@@ -382,8 +411,11 @@ public final class RepositionItem extends ReservationItem {
         if (freesSpace) {
             return moveChoice.chooseToFreeSpace(request, replace);
         }
-        if (isForSpread) {
-            return moveChoice.chooseForSpread(request, replace);
+        if (goal != MoveGoal.NONE) {
+            final int local = localChunks.emptiest(request, localNode);
+            return goal == MoveGoal.SPREAD
+                    ? moveChoice.chooseForSpread(request, replace, local)
+                    : moveChoice.chooseForLocality(request, replace, local);
         }
         return purpose == null ? placement.next() : moveChoice.choose(request, replace, purpose);
     }

@@ -84,6 +84,10 @@ public final class SpreadCommands {
             if (rows.next().tierRaw() >= SpaceClass.TIERS) {
                 replies.send(command, ResultCode.MALFORMED, Reason.BAD_ENUM, 0, rows.tierRaw());
                 return false;
+            } else if (Long.compareUnsigned(rows.sinkBytes(), SpreadSums.MAX_SINK_BYTES) > 0) {
+                replies.send(
+                        command, ResultCode.MALFORMED, Reason.BAD_SIZE, SpreadSums.MAX_SINK_BYTES, rows.sinkBytes());
+                return false;
             } else if (poolOf(rows) == RowTable.NONE) {
                 replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, rows.pool());
                 return false;
@@ -118,6 +122,13 @@ public final class SpreadCommands {
             spread.set(row, Count.MOVES_REFUSED, rows.movesRefused());
             spread.set(row, Count.MOVES_DONE, rows.movesDone());
             spread.set(row, Count.REBUILDS, rows.rebuilds());
+            spread.set(row, Count.LOCAL, rows.local());
+            spread.set(row, Count.REMOTE, rows.remote());
+            spread.set(row, Count.LOCALITY_WAITING, rows.localityWaiting());
+            spread.set(row, Count.LOCALITY_REFUSED, rows.localityRefused());
+            spread.set(row, Count.SINKS_REFUSED, rows.sinksRefused());
+            spread.set(row, Count.PINS_REFUSED, rows.pinsRefused());
+            spread.sinkBytes(row, rows.sinkBytes());
         }
     }
 

@@ -71,6 +71,11 @@ public final class SpreadReports {
         return isCounted(pool, tier, Count.MOVES_WAITING, nowMs);
     }
 
+    /** Whether a current report counts extents in a tier of a pool that wait for a replica on their volume's node. */
+    public boolean hasWaitingLocality(final int pool, final int tier, final long nowMs) {
+        return isCounted(pool, tier, Count.LOCALITY_WAITING, nowMs);
+    }
+
     /** The number of extents in a tier of a pool, which no change of the chunks outdates; 0 unless every extent manager with data has a recent report. */
     public long extents(final int pool, final int tier, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {

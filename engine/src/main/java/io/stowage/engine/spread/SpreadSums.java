@@ -11,6 +11,9 @@ public final class SpreadSums {
     /** The largest count that a reply carries. */
     private static final long MAX_COUNT = 0xFFFF_FFFEL;
 
+    /** So that the sum of two fits into a long. */
+    static final long MAX_SINK_BYTES = Long.MAX_VALUE / 2;
+
     private static final Level[] LEVELS = Level.values();
     private static final Count[] COUNTS = Count.values();
 
@@ -19,6 +22,7 @@ public final class SpreadSums {
     private final long[] survival = new long[LEVELS.length * SpreadTable.LOSSES];
     private final long[] counts = new long[COUNTS.length];
     private long oldestAgeMs;
+    private long sinkBytes;
 
     public SpreadSums(final Tables tables) {
         spread = tables.spread;
@@ -29,9 +33,11 @@ public final class SpreadSums {
         Arrays.fill(survival, 0);
         Arrays.fill(counts, 0);
         oldestAgeMs = 0;
+        sinkBytes = 0;
         for (int row = 0; row < spread.highWater(); row++) {
             if (reports.isCurrentRow(row, pool, tier, nowMs)) {
                 oldestAgeMs = Math.max(oldestAgeMs, reports.ageMs(spread.em(row), nowMs));
+                sinkBytes = Math.min(MAX_SINK_BYTES, sinkBytes + spread.sinkBytes(row));
                 for (int i = 0; i < survival.length; i++) {
                     survival[i] += spread.survival(row, LEVELS[i / SpreadTable.LOSSES], i % SpreadTable.LOSSES);
                 }
@@ -49,6 +55,10 @@ public final class SpreadSums {
 
     public long get(final Count count) {
         return Math.min(MAX_COUNT, counts[count.ordinal()]);
+    }
+
+    public long sinkBytes() {
+        return sinkBytes;
     }
 
     public long oldestAgeMs() {

@@ -397,6 +397,11 @@ public final class ChunkTable extends RowTable {
                 + buffer.getInt(offset(row) + GIVEN);
     }
 
+    /** By its last keepalive. */
+    public int runningSinks(final int row) {
+        return buffer.getShort(offset(row) + RUNNING + 2 * Short.BYTES) & 0xFFFF;
+    }
+
     /** A chunk was made the source or the destination of a reposition. */
     public void commandGiven(final int row) {
         final int offset = offset(row) + GIVEN;

@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * <pre>
  *  0 id   4 chunks   8 name (64)   72 segments of the widest extent, a tier   74 of the narrowest; 0: as the widest
  *  from level 3 of the rules on: 80 the {@link Run} of each tier, 8 bytes a field
- *  from level 4 on: the {@link Feedback} of each tier
+ *  from level 4 on: the {@link Feedback} of each tier, then the {@link Mode}s
  * </pre>
  */
 public final class PoolTable extends RowTable {
@@ -25,7 +25,26 @@ public final class PoolTable extends RowTable {
     private static final int RUN_STRIDE = Run.values().length * Long.BYTES;
     private static final int FEEDBACK = RUNS + SpaceClass.TIERS * RUN_STRIDE;
     private static final int FEEDBACK_STRIDE = Feedback.values().length * Long.BYTES;
-    private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, FEEDBACK + SpaceClass.TIERS * FEEDBACK_STRIDE};
+    private static final int MODES = FEEDBACK + SpaceClass.TIERS * FEEDBACK_STRIDE;
+    private static final int MODE_STRIDE = 2 * Long.BYTES;
+    private static final int ELEVATE_CORRECTION = MODES + Mode.values().length * MODE_STRIDE;
+    private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, ELEVATE_CORRECTION + Long.BYTES};
+
+    /** The modes of a pool. Each has a step, and the time of its last change by the clock without pauses. */
+    public enum Mode {
+        /** The value of a {@code MigrateStrategy}. */
+        MIGRATE_CAPACITY,
+        MIGRATE_PERFORMANCE,
+        /** The value of a {@code DrainMode}. */
+        DRAIN,
+        /** As in {@link SteeringTable.Field#ELEVATE}. */
+        ELEVATE;
+
+        /** The order of moves in a tier. */
+        public static Mode migrate(final int tier) {
+            return tier == SpaceClass.CAPACITY ? MIGRATE_CAPACITY : MIGRATE_PERFORMANCE;
+        }
+    }
 
     /** What the planner of a tier has learned from the moves that were asked for. */
     public enum Feedback {
@@ -209,6 +228,32 @@ public final class PoolTable extends RowTable {
 
     public void set(final int row, final int tier, final Feedback field, final boolean value) {
         feedback(row, tier, field, value ? 1 : 0);
+    }
+
+    public long step(final int row, final Mode mode) {
+        return buffer.getLong(modeOffset(row, mode));
+    }
+
+    public long stepSinceMs(final int row, final Mode mode) {
+        return buffer.getLong(modeOffset(row, mode) + Long.BYTES);
+    }
+
+    public void step(final int row, final Mode mode, final long step, final long sinceMs) {
+        buffer.putLong(modeOffset(row, mode), step);
+        buffer.putLong(modeOffset(row, mode) + Long.BYTES, sinceMs);
+    }
+
+    private int modeOffset(final int row, final Mode mode) {
+        return offset(row) + MODES + mode.ordinal() * MODE_STRIDE;
+    }
+
+    /** What the lost and leaving chunks contributed to the free space below {@code ELEVATE_LOAD_PPM} at the last tick, bytes. */
+    public long elevateCorrection(final int row) {
+        return buffer.getLong(offset(row) + ELEVATE_CORRECTION);
+    }
+
+    public void elevateCorrection(final int row, final long bytes) {
+        buffer.putLong(offset(row) + ELEVATE_CORRECTION, bytes);
     }
 
     /** Writes a pool's name. */

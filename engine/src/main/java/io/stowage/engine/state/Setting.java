@@ -71,7 +71,15 @@ public enum Setting {
     /** Share of the chunks whose health score may be lowered at once, parts per million. */
     DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3),
     /** 1: balance moves nothing in a pool while rebuilds can make progress there. */
-    BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, RulesLevel.V0_4);
+    BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, RulesLevel.V0_4),
+    /** Fill of a pool's PERFORMANCE tier, pinned data left out, from which it sinks slowly, parts per million. */
+    SINK_SLOW_PPM(ConfigKey.SINK_SLOW_PPM, 300_000, 0, 1_000_000, RulesLevel.V0_4),
+    /** The same for the normal pace. */
+    SINK_NORMAL_PPM(ConfigKey.SINK_NORMAL_PPM, 600_000, 0, 1_000_000, RulesLevel.V0_4),
+    /** Fill of that tier, pinned data included, from which everything else sinks, parts per million. */
+    SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, RulesLevel.V0_4),
+    /** Fill of that tier up to which extents are elevated, parts per million. */
+    ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, RulesLevel.V0_4);
 
     private static final Setting[] BY_CODE = byCode();
 

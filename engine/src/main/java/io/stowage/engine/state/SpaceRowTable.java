@@ -3,6 +3,7 @@ package io.stowage.engine.state;
 import io.stowage.engine.HoldingVisitor;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.table.TableMemory;
+import java.util.Arrays;
 
 /**
  * What extent managers reported: one row for each extent manager, chunk and space class, linked per extent manager.
@@ -13,6 +14,8 @@ import io.stowage.engine.table.TableMemory;
  *  24 bytes        32 rx bytes     40 segments     44 rx segments
  *  48 dropped pending bytes        56 dropped pending rx bytes, only while a report ends
  * </pre>
+ *
+ * The class shares its field with the {@link LocalBytes}.
  */
 public final class SpaceRowTable extends LinkedRowTable {
     private static final int EM = 0;
@@ -29,15 +32,17 @@ public final class SpaceRowTable extends LinkedRowTable {
     private static final int STRIDE = DROPPED_RX + Long.BYTES;
 
     private final SpaceIndex byKey;
+    private final long[] localSums;
 
     /**
      * Takes the memory.
      *
      * @param capacity rows at most.
      */
-    public SpaceRowTable(final TableMemory memory, final int capacity) {
+    public SpaceRowTable(TableMemory memory, final int capacity, final int chunkCapacity) {
         super(memory, "spaceRows", STRIDE, capacity, LINKS);
         byKey = new SpaceIndex(memory, capacity);
+        localSums = new long[chunkCapacity * SpaceClass.TIERS];
     }
 
     public int find(final int em, final int chunk, final int spaceClass) {
@@ -72,6 +77,7 @@ public final class SpaceRowTable extends LinkedRowTable {
             ems.firstSpaceRow(em(row), next(row));
         }
         byKey.remove(key(em(row), chunk(row), spaceClass(row)));
+        deriveLocal(row, -1);
         give(row);
     }
 
@@ -91,10 +97,12 @@ public final class SpaceRowTable extends LinkedRowTable {
     /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byKey.clear();
+        Arrays.fill(localSums, 0);
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
                 for (int row = ems.firstSpaceRow(em); row != NONE; row = next(row)) {
                     byKey.add(key(em, chunk(row), spaceClass(row)), row);
+                    deriveLocal(row, 1);
                     chunks.deriveSegments(
                             chunk(row), SpaceClass.tier(spaceClass(row)), (long) segments(row) + rxSegments(row));
                 }
@@ -129,7 +137,27 @@ public final class SpaceRowTable extends LinkedRowTable {
     }
 
     public int spaceClass(final int row) {
-        return buffer.getInt(offset(row) + CLASS);
+        return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
+    }
+
+    /** Replicas on the node of their volume, as of the report. */
+    public long localBytes(final int row) {
+        return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
+    }
+
+    public void localBytes(final int row, final long bytes) {
+        deriveLocal(row, -1);
+        buffer.putInt(offset(row) + CLASS, LocalBytes.pack(spaceClass(row), bytes));
+        deriveLocal(row, 1);
+    }
+
+    /** The local bytes of all rows of a tier of a chunk. Deltas do not change them, so they may exceed what the chunk holds now. */
+    public long localBytesOn(final int chunk, final int tier) {
+        return localSums[chunk * SpaceClass.TIERS + tier];
+    }
+
+    private void deriveLocal(final int row, final int sign) {
+        localSums[chunk(row) * SpaceClass.TIERS + SpaceClass.tier(spaceClass(row))] += sign * localBytes(row);
     }
 
     public long bytes(final int row) {

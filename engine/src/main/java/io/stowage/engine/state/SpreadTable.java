@@ -8,7 +8,7 @@ import org.agrona.BitUtil;
  * The latest spread report of each extent manager: one row for each pool and tier in which it has extents. The table is small, and is searched row by row.
  *
  * <pre>
- *  0 em row   4 pool id: 0 in a free row   8 tier   12 survival: 4 counts for each {@link Level}   92 one count for each {@link Count}
+ *  0 em row   4 pool id: 0 in a free row   8 tier   12 survival: 4 counts for each {@link Level}   92 one count for each {@link Count}, then the bytes to sink
  * </pre>
  */
 public final class SpreadTable extends RowTable {
@@ -20,7 +20,8 @@ public final class SpreadTable extends RowTable {
     private static final int TIER = POOL + Integer.BYTES;
     private static final int SURVIVAL = TIER + Integer.BYTES;
     private static final int COUNTS = SURVIVAL + Level.values().length * LOSSES * Integer.BYTES;
-    private static final int STRIDE = BitUtil.align(COUNTS + Count.values().length * Integer.BYTES, Long.BYTES);
+    private static final int SINK_BYTES = BitUtil.align(COUNTS + Count.values().length * Integer.BYTES, Long.BYTES);
+    private static final int STRIDE = SINK_BYTES + Long.BYTES;
 
     /** The table came with feature level 4. */
     private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
@@ -41,7 +42,13 @@ public final class SpreadTable extends RowTable {
         MOVES_WAITING,
         MOVES_REFUSED,
         MOVES_DONE,
-        REBUILDS
+        REBUILDS,
+        LOCAL,
+        REMOTE,
+        LOCALITY_WAITING,
+        LOCALITY_REFUSED,
+        SINKS_REFUSED,
+        PINS_REFUSED
     }
 
     public SpreadTable(final TableMemory memory, final int capacity) {
@@ -92,6 +99,14 @@ public final class SpreadTable extends RowTable {
 
     public void set(final int row, final Count count, final long value) {
         buffer.putInt(offset(row) + COUNTS + count.ordinal() * Integer.BYTES, (int) value);
+    }
+
+    public long sinkBytes(final int row) {
+        return buffer.getLong(offset(row) + SINK_BYTES);
+    }
+
+    public void sinkBytes(final int row, final long bytes) {
+        buffer.putLong(offset(row) + SINK_BYTES, bytes);
     }
 
     private int survivalOffset(final int row, final Level level, final int losses) {

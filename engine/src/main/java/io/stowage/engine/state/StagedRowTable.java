@@ -10,6 +10,8 @@ import io.stowage.engine.table.TableMemory;
  *   0 next + 1     4 em row      8 chunk row    12 class
  *  16 bytes       24 rx bytes   32 segments     36 rx segments
  * </pre>
+ *
+ * The class shares its field with the {@link LocalBytes}.
  */
 public final class StagedRowTable extends RowTable {
     private static final int NEXT = 0;
@@ -92,7 +94,16 @@ public final class StagedRowTable extends RowTable {
     }
 
     public int spaceClass(final int row) {
-        return buffer.getInt(offset(row) + CLASS);
+        return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
+    }
+
+    /** Replicas on the node of their volume, as of the report. */
+    public long localBytes(final int row) {
+        return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
+    }
+
+    public void localBytes(final int row, final long bytes) {
+        buffer.putInt(offset(row) + CLASS, LocalBytes.pack(spaceClass(row), bytes));
     }
 
     public long bytes(final int row) {

@@ -43,7 +43,11 @@ public final class SteeringTable extends RowTable {
         ELEVATE_SINCE,
         /** From feature level 4 on: how often the {@link SafetyVersion} has risen. */
         SAFETY_CHANGES,
-        REPORTS_VALID_FROM
+        REPORTS_VALID_FROM,
+        /** How often the modes of a pool have changed. */
+        MODES_VERSION,
+        /** One more than the extents that may still be elevated in all pools; 0: no pool has a PERFORMANCE tier. */
+        ELEVATE_BOUND
     }
 
     public SteeringTable(final TableMemory memory) {

@@ -32,6 +32,7 @@ public final class MoveWords {
             case TOPOLOGY_CHANGING -> "it waits until the topology has been unchanged for TOPOLOGY_STABLE_MS";
             case WAITS_FOR_RECOVERY -> "it waits until the rebuilds in the pool have finished";
             case WAITS_FOR_SPREAD -> "it waits until poor spread is repaired";
+            case WAITS_FOR_LOCALITY -> "it waits until replicas have followed their volumes";
             default -> "for a reason that this version does not know";
         };
     }

@@ -1,0 +1,72 @@
+package io.stowage.client.space;
+
+import io.stowage.client.frame.FrameSink;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.PoolsReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import java.util.concurrent.TimeUnit;
+
+/** Lists the modes of all pools for the listener, page by page: in each session, and whenever the server's modes version changes. */
+final class PoolModeListing {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long NONE = 0;
+
+    private final Queries queries;
+    private final ExtentListener listener;
+
+    /** The server's; 0 until it is known in this session, and below feature level 4. */
+    private long version;
+
+    /** The version when the last listing began. A change during a listing causes another. */
+    private long listedVersion;
+
+    private boolean isReading;
+    private int after;
+    private long awaited = NONE;
+    private long askedAtNs;
+
+    PoolModeListing(final Queries queries, final ExtentListener listener) {
+        this.queries = queries;
+        this.listener = listener;
+    }
+
+    /** An older server sends no version, which reads as a negative number. */
+    void onVersion(final long newVersion) {
+        version = Math.max(0, newVersion);
+    }
+
+    void onDisconnected() {
+        version = 0;
+        listedVersion = 0;
+        isReading = false;
+        awaited = NONE;
+    }
+
+    int poll(final FrameSink out, final long nowNs) {
+        if (!isReading && version != listedVersion) {
+            isReading = true;
+            listedVersion = version;
+            after = 0;
+        }
+        if (!isReading || (awaited != NONE && nowNs - askedAtNs < TIMEOUT_NS)) {
+            return 0;
+        }
+        awaited = Math.max(NONE, queries.pools(out, after));
+        askedAtNs = nowNs;
+        return awaited == NONE ? 0 : 1;
+    }
+
+    void onReply(final PoolsReplyDecoder page) {
+        if (awaited == NONE
+                || page.header().correlationId() != awaited
+                || page.header().result() != ResultCode.OK) {
+            return;
+        }
+        awaited = NONE;
+        after = (int) page.next();
+        isReading = after != 0;
+        for (final PoolsReplyDecoder.RowsDecoder row : page.rows()) {
+            listener.onPoolModes((int) row.pool(), row.migrate(), row.drain(), row.elevate() == BooleanType.TRUE);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.stowage.engine.placement;
+
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/** Finds the chunk that takes a segment on the node where a volume is attached. */
+public final class LocalChunks {
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final NodeTable nodes;
+    private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
+    private final DiskTable disks;
+    private final SpaceLimits limits;
+    private final ChunkLoads loads;
+    private final CandidateIndex index;
+
+    public LocalChunks(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        config = tables.config;
+        nodes = tables.nodes;
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        disks = tables.disks;
+        limits = tables.limits;
+        loads = tables.loads;
+        this.index = index;
+    }
+
+    /**
+     * The fill below which balance takes no local replica off a chunk, parts per million. The gap to {@code LOCALITY_LOAD_PPM} keeps a fill that varies from
+     * moving replicas back and forth.
+     */
+    public static long keptPpm(final ConfigTable config) {
+        return config.value(Setting.LOCALITY_LOAD_PPM) + config.value(Setting.BALANCE_START_PPM);
+    }
+
+    /** The row of the node that a request names; {@link RowTable#NONE} if there is no such node, and below feature level 4. */
+    public int node(final long id) {
+        return id == 0 || cluster.level() < RulesLevel.V0_4 ? RowTable.NONE : nodes.findById((int) id);
+    }
+
+    /** Whether one of the request's existing segments is on a node. */
+    public boolean hasSegment(final PlacementRequest request, final int node) {
+        for (int i = 0; i < request.existingCount(); i++) {
+            if (chunks.node(request.existing(i)) == node) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The sound chunk of a node that is emptiest with the request's next segment, if it stays at or below {@code LOCALITY_LOAD_PPM}.
+     *
+     * @return row; {@link RowTable#NONE} also if the node has a segment of the extent already.
+     */
+    public int emptiest(final PlacementRequest request, final int node) {
+        if (node == RowTable.NONE || hasSegment(request, node)) {
+            return RowTable.NONE;
+        }
+        index.prepare();
+        final TopologyOrder order = index.order();
+        final int tier = SpaceClass.tier(request.spaceClass());
+        final int end = order.endOf(request.pool(), node, TopologyOrder.NODE);
+        int best = RowTable.NONE;
+        double bestFill = Double.MAX_VALUE;
+        for (int position = order.startOf(request.pool(), node, TopologyOrder.NODE); position < end; position++) {
+            final int chunk = order.chunk(position);
+            final long capacity = space.capacity(chunk, tier);
+            final long load =
+                    loads.of(chunk, tier) + loads.ofSegment(chunk, request.spaceClass(), request.segmentBytes());
+            if (takes(request, chunk)
+                    && load <= ConfigTable.share(capacity, config.value(Setting.LOCALITY_LOAD_PPM))
+                    && (double) load / capacity < bestFill) {
+                best = chunk;
+                bestFill = (double) load / capacity;
+            }
+        }
+        return best;
+    }
+
+    private boolean takes(final PlacementRequest request, final int chunk) {
+        return index.isEligible(chunk)
+                && !disks.isAiling(chunk)
+                && !request.isExcluded(chunk)
+                && limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects());
+    }
+}
