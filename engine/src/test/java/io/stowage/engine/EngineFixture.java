@@ -13,6 +13,7 @@ import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.state.RulesLevel;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** An engine with a clock and a log, spoken to in the words of the domain. */
 class EngineFixture extends LoggedEngine {
@@ -111,7 +112,7 @@ class EngineFixture extends LoggedEngine {
                 .extents(extents)
                 .replicas((short) replicas)
                 .partial(partial ? BooleanType.TRUE : BooleanType.FALSE);
-        return local.submit(allocation.encodedLength());
+        return local.submit(sent(local.buffer(), allocation.encodedLength()));
     }
 
     ReserveForAllocationReplyDecoder.ItemsDecoder grantedItem() {
@@ -153,7 +154,12 @@ class EngineFixture extends LoggedEngine {
         for (final Row row : rows) {
             rowsOfSpace.row(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
         }
-        return local.submit(rowsOfSpace.encodedLength());
+        return local.submit(sent(local.buffer(), rowsOfSpace.encodedLength()));
+    }
+
+    /** The encoded length of a reservation or of report rows. A subclass may rewrite them as an older version would send them. */
+    int sent(final UnsafeBuffer buffer, final int length) {
+        return length;
     }
 
     ResultCode reportEnd(final int em, final long version, final int rowCount, final long checksum) {

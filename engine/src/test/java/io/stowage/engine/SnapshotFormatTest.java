@@ -9,12 +9,17 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.FindPeersEncoder;
+import io.stowage.codecs.GroupSizeEncodingDecoder;
+import io.stowage.codecs.GroupSizeEncodingEncoder;
 import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RebalanceWindowEncoder;
+import io.stowage.codecs.ReportSpaceRowsEncoder;
 import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForAllocationEncoder;
+import io.stowage.codecs.ReserveForRepositionEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
@@ -198,7 +203,7 @@ class SnapshotFormatTest {
             request.takeSlots();
             request.item(0, 99).replicas((short) 2);
             request.source(source);
-            return request.encodedLength();
+            return fixture.sent(buffer, request.encodedLength());
         });
         return fixture.repositioned().result();
     }
@@ -232,6 +237,23 @@ class SnapshotFormatTest {
         return blockLength + groups.length;
     }
 
+    /** The same for the entries of its first group. Only the last entry may have groups of its own. */
+    private static int asOfVersion03(final UnsafeBuffer buffer, final int length, final int entryLength) {
+        final int group = MessageHeaderEncoder.ENCODED_LENGTH
+                + new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
+        final GroupSizeEncodingDecoder dimensions = new GroupSizeEncodingDecoder().wrap(buffer, group);
+        final int cut = dimensions.blockLength() - entryLength;
+        final byte[] frame = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
+        buffer.getBytes(0, frame);
+        for (int entry = 1; entry <= dimensions.numInGroup(); entry++) {
+            final int end = group + GroupSizeEncodingDecoder.ENCODED_LENGTH + entry * dimensions.blockLength();
+            buffer.putBytes(end - entry * cut, frame, end, frame.length - end);
+        }
+        new GroupSizeEncodingEncoder().wrap(buffer, group).blockLength(entryLength);
+        new MessageHeaderEncoder().wrap(buffer, 0).version(3);
+        return length - cut * dimensions.numInGroup();
+    }
+
     private static ResultCode findPeers(final EngineFixture fixture, final int chunk) {
         return fixture.send(buffer -> {
             final FindPeersEncoder find = new FindPeersEncoder().wrapAndApplyHeader(buffer, 0, fixture.headerEncoder);
@@ -253,6 +275,19 @@ class SnapshotFormatTest {
     /** Its chunks keep alive as those of 0.2 do. */
     private static EngineFixture fixture(final int level) {
         return new EngineFixture(level) {
+            @Override
+            int sent(final UnsafeBuffer buffer, final int length) {
+                return switch (new MessageHeaderDecoder().wrap(buffer, 0).templateId()) {
+                    case ReserveForAllocationEncoder.TEMPLATE_ID ->
+                        asOfVersion03(
+                                buffer, length, ReserveForAllocationEncoder.ItemsEncoder.localNodeEncodingOffset());
+                    case ReserveForRepositionEncoder.TEMPLATE_ID ->
+                        asOfVersion03(buffer, length, ReserveForRepositionEncoder.ItemsEncoder.goalEncodingOffset());
+                    default ->
+                        asOfVersion03(buffer, length, ReportSpaceRowsEncoder.RowsEncoder.localBytesEncodingOffset());
+                };
+            }
+
             @Override
             ResultCode keepAlive(
                     final int chunk, final long incarnation, final long fence, final long total, final long thinUsed) {

@@ -194,7 +194,10 @@ class WritersTest {
         final int length = writer.encodedLength();
         final ReportSpaceRowsDecoder rows = new ReportSpaceRowsDecoder().wrapAndApplyHeader(buffer, 0, header);
         assertThat(rows.sbeDecodedLength()).isEqualTo(length);
-        final String report = fields(rows.toString());
+        final String report = fields(rows.toString()).replace("|localBytes=0", "");
+        writer.localBytes(2);
+        assertThat(rows.wrapAndApplyHeader(buffer, 0, header).rows().next().localBytes())
+                .isEqualTo(2);
 
         writer.wrap(buffer, true, 5);
         writer.row(1, THIN, 2, 3, 4, 6);
