@@ -75,6 +75,14 @@ class PlanTest {
     }
 
     @Test
+    void shouldReadStandardInput() {
+        assertThat(Cli.answering("node,size,used\na,1TiB,25%\n", "plan", "--of", "-")
+                        .text())
+                .contains("CSV: 1 node, 1 disk, 1 TiB (1.1 TB), 256 GiB used");
+        assertThat(Cli.answering("", "plan", "--of", "-").complaint(1)).contains("standard input: it is empty");
+    }
+
+    @Test
     void shouldRefuseOptionsThatDoNotGoTogether() throws IOException {
         final String file = table("node,size", "a,1TB");
 
@@ -101,7 +109,8 @@ class PlanTest {
                 longName + "1,600TiB,50%,up," + longName + '1',
                 longName + "2,1TiB,50%,up," + longName + '2');
 
-        try (Sandbox sandbox = InventoryLoader.load(Inventories.read(List.of(Path.of(file)), new Hints()))) {
+        try (Sandbox sandbox =
+                InventoryLoader.load(Inventories.read(List.of(Path.of(file)), Reader.nullReader(), new Hints()))) {
             sandbox.local().engine().verify();
             assertThat(sandbox.queries().chunks())
                     .map(chunk -> chunk.health() + " " + chunk.adminState() + ' ' + chunk.isolation())
@@ -130,7 +139,7 @@ class PlanTest {
                     Disk.State.UP,
                     false));
         }
-        final Inventory inventory = new Inventory("Ceph", disks, null, List.of());
+        final Inventory inventory = new Inventory("Ceph", disks, null, List.of(), List.of(), false, Map.of());
 
         try (Sandbox sandbox = InventoryLoader.load(inventory)) {
             final ClusterStatus status = sandbox.queries().status();

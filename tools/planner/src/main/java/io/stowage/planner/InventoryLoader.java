@@ -159,7 +159,10 @@ public final class InventoryLoader {
     }
 
     static String pool(final Disk disk) {
-        final String name = disk.deviceClass();
+        return pool(disk.deviceClass());
+    }
+
+    static String pool(final String name) {
         return name.isEmpty() || name.equalsIgnoreCase(Vocabulary.DEFAULT_POOL)
                 ? Vocabulary.DEFAULT_POOL
                 : FleetBuilder.fitting(name);

@@ -5,7 +5,6 @@ import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.common.text.Json;
 import io.stowage.engine.Limits;
-import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.server.health.Fleet;
 import java.util.Collection;
@@ -58,14 +57,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
             final String pool,
             final boolean nodesApart) {
         final Undersized undersized = understood.undersized(pool);
-        // Another system may not tell what a disk held that is down, and its copies are missing all the same.
-        // Those of an undersized pool are among the rows already.
-        final boolean isDownUntold = undersized == null
-                && understood.disks().stream()
-                        .anyMatch(disk -> disk.state() == Disk.State.DOWN && disk.usedBytes() == Disk.UNKNOWN);
-        final List<TargetRow> holding = rows.stream()
-                .filter(row -> row.loadBytes() > 0 || (isDownUntold && row.role() == BalanceRole.LOST))
-                .toList();
+        final List<TargetRow> holding =
+                rows.stream().filter(row -> row.loadBytes() > 0).toList();
         final List<TargetRow> lost =
                 holding.stream().filter(row -> row.role() == BalanceRole.LOST).toList();
         final long lostBytes = lost.stream().mapToLong(TargetRow::loadBytes).sum();
@@ -91,8 +84,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final Verdict verdict;
         if (average > mostSpare * TOLERANCE || lostBytes == total) {
             verdict = Verdict.CERTAIN;
-        } else if (known != null && all.size() < widest) {
-            // With so few nodes, the segments of an extent cannot all be apart.
+        } else if (understood.hasMissingData() || (known != null && all.size() < widest)) {
+            // Data is missing already, or there are too few nodes to keep the segments of an extent apart.
             verdict = Verdict.POSSIBLE;
         } else if (hit.size() <= leastSpare) {
             verdict = Verdict.NONE;

@@ -101,6 +101,10 @@ final class OutcomeWords {
         if (after != null && Forecast.newBytes(after, understood.redundancy()) == 0) {
             paragraphs.put("new data", PoolWords.newData(after, understood.redundancy(), words));
         }
+        final String maxAvail = PoolWords.maxAvail(pool.before(), understood);
+        if (!maxAvail.isEmpty()) {
+            paragraphs.put("MAX AVAIL", maxAvail);
+        }
         if (pool.days() != null) {
             paragraphs.put("lasts", lasts(pool));
         }

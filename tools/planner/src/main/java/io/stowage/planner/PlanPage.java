@@ -3,6 +3,7 @@ package io.stowage.planner;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Look;
 import io.stowage.common.text.Page;
+import io.stowage.common.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,13 @@ record PlanPage(Understood understood, List<PoolFigures> today) implements Page 
     public Map<String, @Nullable Object> json() {
         return Json.object(
                 "understood", understood.json(),
-                "today",
-                        today.stream()
-                                .map(pool -> pool.json(understood.redundancy()))
-                                .toList());
+                "today", today.stream().map(this::json).toList());
+    }
+
+    private Map<String, @Nullable Object> json(final PoolFigures pool) {
+        final Map<String, @Nullable Object> json = pool.json(understood.redundancy());
+        json.put("cephMaxAvailBytes", understood.maxAvailBytes().get(pool.room().name()));
+        return json;
     }
 
     @Override
@@ -34,6 +38,7 @@ record PlanPage(Understood understood, List<PoolFigures> today) implements Page 
         lines.addAll(understood.lines(width));
         lines.add("");
         lines.add("Today" + understood.caveat());
+        understood.warnings().forEach(warning -> lines.add(Text.wrap("  ! ", warning, width)));
         if (today.isEmpty()) {
             lines.add("  no disk has reported its size yet");
         }

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.common.text.Text;
+import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.planner.inventory.Vocabulary;
 import io.stowage.server.health.PoolSafety;
@@ -11,10 +12,15 @@ import io.stowage.server.health.SurvivalWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of a pool for somebody who does not know Stowage: a chunk is a disk. */
 final class PoolWords {
+    /** A smaller ratio between the plan's figure and Ceph's is not worth a remark. */
+    private static final double NOTICED_GAIN = 1.05;
+
     private PoolWords() {}
 
     /** A heading, and a paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
@@ -30,6 +36,10 @@ final class PoolWords {
                         + " on " + words.nodes(room.nodes()),
                 Text.wrap("    fill      ", fill(pool, words), width),
                 Text.wrap("    new data  ", newData(pool, understood.redundancy(), words), width)));
+        final String maxAvail = maxAvail(pool, understood);
+        if (!maxAvail.isEmpty()) {
+            lines.add(Text.wrap("    MAX AVAIL ", maxAvail, width));
+        }
         final String survives = survives(pool);
         if (!survives.isEmpty()) {
             lines.add(Text.wrap("    survives  ", survives, width));
@@ -40,7 +50,54 @@ final class PoolWords {
         if (undersized != null) {
             lines.add(1, Text.wrap("    copies    ", undersized.sentence(words), width));
         }
+        final String down = down(room, understood);
+        if (!down.isEmpty()) {
+            lines.add(1, Text.wrap("    down      ", down, width));
+        }
         return lines;
+    }
+
+    /** What the disks of an inventory that are down leave to be rebuilt; empty if none is down. */
+    private static String down(final HeadroomRow room, final Understood understood) {
+        final Map<Disk.State, List<Disk>> disks = understood.disks().stream()
+                .filter(disk -> InventoryLoader.pool(disk).equals(room.name()))
+                .collect(Collectors.groupingBy(Disk::state));
+        final List<Disk> down = disks.getOrDefault(Disk.State.DOWN, List.of());
+        if (down.isEmpty()) {
+            return "";
+        }
+        final Vocabulary words = understood.words();
+        final long nodes = down.stream().map(Disk::place).distinct().count();
+        final String which =
+                words.hasOneDiskPerNode() ? words.nodes(nodes) : words.disks(down.size()) + " on " + words.nodes(nodes);
+        final long lost = down.stream().mapToLong(Disk::dataBytes).sum();
+        if (lost == 0) {
+            return which;
+        }
+        final long free = disks.getOrDefault(Disk.State.UP, List.of()).stream()
+                .mapToLong(disk -> Math.max(0, disk.capacityBytes() - disk.usedBytes()))
+                .sum();
+        return which + ": " + (down.stream().anyMatch(Disk::isEstimated) ? "an estimated " : "") + Text.bytes(lost)
+                + " must be rebuilt, and "
+                + (lost > free
+                        ? "does not fit into the " + Text.bytes(free) + " that is free"
+                        : Text.bytes(free) + " is free")
+                + "; --balance shows the outcome and the risk of data loss";
+    }
+
+    /** Ceph's own figure for new data, beside the plan's; empty for other systems. */
+    static String maxAvail(final PoolFigures pool, final Understood understood) {
+        final Long bytes = understood.maxAvailBytes().get(pool.room().name());
+        final Redundancy redundancy = understood.redundancy();
+        if (bytes == null || redundancy == null) {
+            return "";
+        }
+        final long planned = redundancy.netBytes(Forecast.newBytes(pool, redundancy));
+        return "about " + Text.bytes(bytes)
+                + " of data in Ceph today, until the first OSD reaches the default full ratio of 95 %"
+                + (planned > bytes * NOTICED_GAIN
+                        ? "; " + Text.bytes(planned) + " fit only once the OSDs are balanced"
+                        : "");
     }
 
     private static String fill(final PoolFigures pool, final Vocabulary words) {
@@ -107,6 +164,7 @@ final class PoolWords {
         if (!ways.isEmpty()) {
             return "free space suffices for " + String.join(", or ", ways)
                     + (room.losableChunks() > 1 ? ", each rebuilt before the next fails" : "")
+                    + furtherNode(pool, words)
                     + (worst.widest() == 0
                             ? "; on how many " + words.node() + "s the data must stay spread is not known"
                             : "");
@@ -117,7 +175,8 @@ final class PoolWords {
         }
         if (worst.missingBytes() == 0) {
             return "the " + words.disk()
-                    + "s in service have too little free space to rebuild everything after the loss of the largest";
+                    + "s in service have too little free space to rebuild everything after the loss of the largest"
+                    + furtherNode(pool, words);
         }
         return "if "
                 + (worst.domain() == FailureDomain.CHUNK
@@ -125,7 +184,16 @@ final class PoolWords {
                         : "the " + worst.domain().name().toLowerCase(Locale.ROOT) + " with ")
                 + pool.worstName() + " is lost, about " + Text.bytes(worst.rebuiltBytes()) + " of its "
                 + Text.bytes(worst.heldBytes())
-                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more capacity";
+                + " can be rebuilt; all of it takes " + Text.bytes(worst.missingBytes()) + " more capacity"
+                + furtherNode(pool, words);
+    }
+
+    /** With as many nodes as copies, free space on the other nodes does not help. */
+    private static String furtherNode(final PoolFigures pool, final Vocabulary words) {
+        return pool.areNodesApart() && pool.places() == pool.worst().widest()
+                ? "; each " + words.node() + " holds one copy, so a lost " + words.disk() + " is rebuilt on its own "
+                        + words.node() + ", and a lost " + words.node() + " only on a further " + words.node()
+                : "";
     }
 
     private static String inService(final PoolFigures pool) {

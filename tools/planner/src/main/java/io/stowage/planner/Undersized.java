@@ -54,20 +54,9 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
         if (held == 1 && holding.size() >= redundancy.segments()) {
             return null;
         }
-        // A disk that does not tell its use may hold the other copies. One that is down has lost them, but with more
-        // nodes than copies no node had one of everything.
-        final List<Disk> untold =
-                disks.stream().filter(disk -> disk.usedBytes() == Disk.UNKNOWN).toList();
-        final long others = untold.stream()
-                .map(Disk::place)
-                .filter(node -> !dataByNode.containsKey(node))
-                .distinct()
-                .count();
         final LongSummaryStatistics data =
                 dataByNode.values().stream().mapToLong(Long::longValue).summaryStatistics();
-        if (untold.stream().anyMatch(disk -> disk.state() != Disk.State.DOWN || dataByNode.containsKey(disk.place()))
-                || held + others > redundancy.segments()
-                || data.getMax() > data.getMin() * TOLERANCE) {
+        if (data.getMax() > data.getMin() * TOLERANCE) {
             return null;
         }
         return new Undersized(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many, unless one is told.
  * @param disks      of an inventory; none for Stowage's own state.
  * @param undersized those of its pools that lack copies.
+ * @param warnings   those of the notes that are shown next to the verdict.
+ * @param hasMissingData whether the other system reports data that cannot be read.
+ * @param maxAvailBytes Ceph's MAX AVAIL after redundancy, by pool.
  */
 public record Understood(
         String source,
@@ -35,7 +39,10 @@ public record Understood(
         @Nullable Redundancy redundancy,
         List<Disk> disks,
         List<Undersized> undersized,
-        List<String> notes) {
+        List<String> notes,
+        List<String> warnings,
+        boolean hasMissingData,
+        Map<String, Long> maxAvailBytes) {
 
     public static Understood of(final Inventory inventory, final Sandbox sandbox) {
         final Redundancy redundancy = Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL);
@@ -70,7 +77,14 @@ public record Understood(
                 redundancy,
                 inventory.disks(),
                 Undersized.of(inventory.disks(), redundancy),
-                notes);
+                notes,
+                inventory.warnings(),
+                inventory.hasMissingData(),
+                inventory.maxAvailBytes().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                each -> InventoryLoader.pool(each.getKey()),
+                                each -> redundancy.netBytes(each.getValue()),
+                                Math::min)));
     }
 
     private static String limit(final Sandbox sandbox, final ConfigKey headroom) {
@@ -100,7 +114,10 @@ public record Understood(
                 redundancy,
                 List.of(),
                 List.of(),
-                notes);
+                notes,
+                List.of(),
+                false,
+                Map.of());
     }
 
     Vocabulary words() {
@@ -139,6 +156,7 @@ public record Understood(
         return disks.stream().anyMatch(Disk::isEstimated);
     }
 
+    /** Without the warnings. */
     List<String> lines(final int width) {
         final String summary = source + ": " + words().nodes(nodeCount)
                 + (rackCount == 0 ? "" : " in " + Text.count(rackCount, "rack"))
@@ -150,7 +168,9 @@ public record Understood(
                         ? ", use not known"
                         : ", " + Text.bytes(usedBytes) + " used");
         final List<String> lines = new ArrayList<>(List.of(Text.wrap("  ", summary, width)));
-        notes.forEach(note -> lines.add(Text.wrap("  - ", note, width)));
+        notes.stream()
+                .filter(note -> !warnings.contains(note))
+                .forEach(note -> lines.add(Text.wrap("  - ", note, width)));
         return lines;
     }
 
@@ -166,6 +186,7 @@ public record Understood(
                 "estimated", isEstimated(),
                 "redundancy", redundancy,
                 "notes", notes,
+                "warnings", warnings,
                 "disks", disks.stream().map(Understood::json).toList());
     }
 

@@ -117,6 +117,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
                         + "; the plan counts all " + lack.redundancy().segments() + '.');
             }
         }
+        sentences.addAll(today.understood().warnings());
         return String.join(" ", sentences);
     }
 

@@ -24,7 +24,8 @@ public final class HintOptions {
             names = "--fill",
             paramLabel = "SHARE",
             converter = FillConverter.class,
-            description = "Assumed usage of disks whose usage is not in the files, like 60%%. Default: empty.")
+            description =
+                    "Assumed usage of disks whose usage is not in the files, like 60%%. Default: as the fullest node, or empty if no usage is known.")
     @Nullable
     Long fillPpm;
 
@@ -51,8 +52,8 @@ public final class HintOptions {
             names = "--column",
             paramLabel = "WHAT=HEADING",
             description =
-                    "Table: which column has node, rack, zone, disk, disks, disk-size, total-size, used, free, class or"
-                            + " state. May be repeated.")
+                    "Table: which column has node, rack, zone, disk, disks, disk-size, total-size, used, free, class,"
+                            + " state or health. May be repeated.")
     Map<String, String> columns = new LinkedHashMap<>();
 
     @Option(names = "--unit", paramLabel = "UNIT", description = "Table: unit of sizes that have none, like TB or TiB.")

@@ -55,11 +55,11 @@ import picocli.CommandLine.Spec;
             "  stowage plan --lose rack --grow 2TiB/day",
             "Exit status 4: it does not fit, or data is lost for certain.",
             "",
-            "What to save for --of:",
-            "  Ceph       ceph osd df tree -f json",
-            "  Ozone      ozone admin datanode list --most-used --all --json",
+            "What to save or paste for --of, as text or JSON:",
+            "  Ceph       ceph osd df tree",
+            "  Ozone      ozone admin datanode usageinfo -m -c 100000, and list --all",
             "  HDFS       hdfs dfsadmin -report",
-            "  LINSTOR    linstor -m storage-pool list, and linstor -m node list",
+            "  LINSTOR    linstor storage-pool list, and linstor node list",
             "  SeaweedFS  echo volume.list | weed shell",
             "  a table    CSV with headings like node, rack, disks, disk size, used"
         })
@@ -79,7 +79,7 @@ public final class Plan implements Callable<Integer> {
             names = "--of",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Inventory files of another system; the format is detected.")
+            description = "Inventory files of another system, or - for standard input; the format is detected.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -110,7 +110,7 @@ public final class Plan implements Callable<Integer> {
         check();
         final Terminal terminal = Invocation.of(spec).terminal();
         if (!files.isEmpty()) {
-            final Inventory inventory = Inventories.read(files, hints.hints());
+            final Inventory inventory = Inventories.read(files, terminal.in(), hints.hints());
             try (Sandbox sandbox = InventoryLoader.load(inventory)) {
                 return answer(sandbox, Understood.of(inventory, sandbox));
             }

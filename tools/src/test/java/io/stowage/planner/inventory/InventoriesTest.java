@@ -7,6 +7,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.tools.Cli;
 import io.stowage.tools.plan.HintOptions;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class InventoriesTest {
     })
     void shouldReadAnExampleAsItsAnswerSaysHoweverItIsSaved(final String name, final String system) throws IOException {
         final JsonNode answer = Cli.parse(example(name.replaceFirst("\\.\\w+$", ".answer.json")));
-        final Inventory inventory = Inventories.read(List.of(EXAMPLES.resolve(name)), new Hints());
+        final Inventory inventory = Inventories.read(List.of(EXAMPLES.resolve(name)), Reader.nullReader(), new Hints());
 
         assertThat(inventory.system()).isEqualTo(system);
         assertThat(inventory.nodes()).hasSize(answer.get("nodeCount").intValue());
@@ -70,7 +71,9 @@ class InventoriesTest {
         for (final Path saved : List.of(
                 file("\uFEFF" + text.replace("\r\n", "\n").replace("\n", "\r\n"), StandardCharsets.UTF_16LE),
                 file(session, StandardCharsets.UTF_8))) {
-            assertThat(Inventories.read(List.of(saved), new Hints()).disks()).isEqualTo(inventory.disks());
+            assertThat(Inventories.read(List.of(saved), Reader.nullReader(), new Hints())
+                            .disks())
+                    .isEqualTo(inventory.disks());
         }
         assertThat(read("", text, text).disks()).as("named twice").isEqualTo(inventory.disks());
     }
@@ -114,12 +117,14 @@ class InventoriesTest {
     }
 
     @Test
-    void shouldNameTheDatanodesOfWhichOzoneTellsNoSize() throws IOException {
+    void shouldCountADeadDatanodeOfWhichOzoneReportsNoSize() throws IOException {
         final String plain = """
                 [{"datanodeDetails":{"uuid":"9","hostName":"gone","ipAddress":"192.0.2.9"},"opState":"IN_SERVICE","healthState":"DEAD"}]""";
 
-        assertThat(read("", plain, example("ozone-datanode-list.json")).notes())
-                .contains("Left out, because Ozone reports no size: gone (DEAD IN_SERVICE).");
+        assertThat(read("", plain, example("ozone-datanode-list.json")).disks())
+                .filteredOn(disk -> disk.state() == Disk.State.DOWN && disk.usedBytes() > 0)
+                .map(Disk::title)
+                .containsExactly("gone");
         assertRefused("--most-used", "", plain);
     }
 
@@ -133,6 +138,7 @@ class InventoriesTest {
                 Configured Capacity: 1000 (1 KB)
                 DFS Used: 300 (300 B)
                 Non DFS Used: 100 (100 B)
+                DFS Remaining: 600 (600 B)
                 """;
 
         assertThat(read(
@@ -176,7 +182,9 @@ class InventoriesTest {
         final Inventory inventory = read("", list + "Disk hdd {Size:0 FileCount:0}");
 
         assertThat(inventory.nodes()).containsExactly(new Place("h", "r", "dc"));
-        assertThat(inventory.capacityBytes()).isEqualTo(6 << 20);
+        assertThat(inventory.capacityBytes())
+                .as("no slot is free on the first server")
+                .isEqualTo(5 << 20);
         assertThat(inventory.usedBytes()).isEqualTo(8);
         assertThat(inventory.redundancy()).isEqualTo(new Redundancy(1, 3));
         assertRefused("it ends within", "", list);
@@ -227,7 +235,8 @@ class InventoriesTest {
                 "$ ceph\n" + ceph.replace("\n", "").substring(0, 500));
         assertRefused("lists no disks", "", "{\"fsid\":1}");
         assertRefused("lists no disks", "", "[]");
-        assertRefused("save that of 'ceph osd df tree -f json'", "", "ID  CLASS  WEIGHT   REWEIGHT  SIZE\n-1  1.0");
+        assertRefused(
+                "line 2: the row does not match Ceph's headings", "", "ID  CLASS  WEIGHT   REWEIGHT  SIZE\n-1  1.0");
         assertRefused("is read as Ceph, and", "", ceph, example("servers.csv"));
         assertRefused("line 2: it has more cells", "", "node,size\na,1,92 TB");
         assertRefused("line 2: a quote", "", "node,size\n\"a,1 TB\nb,1 TB");
@@ -237,7 +246,9 @@ class InventoriesTest {
         assertRefused("more than 100,000 disks", "", "node,disks,disk size\na,100001,1 GB");
         assertRefused("larger than 32 MiB", "", " ".repeat((32 << 20) + 1));
         assertThatThrownBy(() -> Inventories.read(
-                        List.of(file(example("servers.csv").substring(1), StandardCharsets.ISO_8859_1)), new Hints()))
+                        List.of(file(example("servers.csv").substring(1), StandardCharsets.ISO_8859_1)),
+                        Reader.nullReader(),
+                        new Hints()))
                 .hasMessageContaining("line 1 is not in UTF-8");
     }
 
@@ -262,7 +273,7 @@ class InventoriesTest {
         for (final String text : texts) {
             files.add(file(text, StandardCharsets.UTF_8));
         }
-        return Inventories.read(files, hints.hints());
+        return Inventories.read(files, Reader.nullReader(), hints.hints());
     }
 
     private Path file(final String text, final Charset charset) throws IOException {

@@ -1,7 +1,10 @@
 package io.stowage.planner.inventory;
 
+import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,13 +16,21 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads {@code ceph osd df tree}, {@code ceph osd df} and {@code ceph osd tree} in JSON, and joins them by the ids of OSDs and buckets. */
+/** Reads {@code ceph osd df tree}, {@code ceph osd df} and {@code ceph osd tree} as JSON or text, and joins them by the ids of OSDs and buckets. */
 final class CephReader implements SystemReader {
     static final String COMMAND = "ceph osd df tree -f json";
 
     private static final long KIB = 1L << 10;
     private static final long TIB = 1L << 40;
     private static final int MAX_DEPTH = 64;
+
+    /** Of a size or a total: Ceph collects them at slightly different times. */
+    private static final double TOLERANCE = 0.001;
+
+    /** Weights within this share of the sizes are taken as TiB. */
+    private static final double WEIGHT_TOLERANCE = 0.05;
+
+    private static final Pattern HEALTH = Pattern.compile("\\bHEALTH_(WARN|ERR)\\b");
     private static final List<String> ZONE_TYPES = List.of("zone", "datacenter", "room", "region");
     private static final Pattern KIND_OF_DISK = Pattern.compile("(?i)ssd|hdd|nvme|sata|sas|flash");
 
@@ -31,7 +42,8 @@ final class CephReader implements SystemReader {
     @Override
     public boolean knows(final InventoryFile file) {
         return file.objects().stream()
-                .anyMatch(object -> object.path("nodes").path(0).has("type_id"));
+                        .anyMatch(object -> object.path("nodes").path(0).has("type_id"))
+                || CephTable.isIn(file);
     }
 
     @Override
@@ -41,7 +53,14 @@ final class CephReader implements SystemReader {
             for (final JsonNode document : file.objects()) {
                 document.path("nodes").forEach(item -> join(items, item, file));
                 document.path("stray").forEach(item -> join(items, item, file));
+                checkTotal(file, document, "kb", "total size", findings);
+                checkTotal(file, document, "kb_used", "total usage", findings);
             }
+            CephTable.read(file, findings).forEach(item -> join(items, item, file));
+            HEALTH.matcher(file.text())
+                    .results()
+                    .forEach(health -> findings.warn("Ceph reports " + health.group()
+                            + "; the plan does not know of degraded placement groups"));
         }
         final Set<String> children = new HashSet<>();
         items.values().forEach(item -> children.addAll(children(item)));
@@ -53,7 +72,7 @@ final class CephReader implements SystemReader {
         if (roots.isEmpty()) {
             throw files.getFirst()
                     .fault("it does not say which host an OSD is in; save '" + COMMAND
-                            + "', or add the output of 'ceph osd tree -f json'");
+                            + "', or add the output of 'ceph osd tree'");
         }
         final List<ObjectNode> chosen = choose(roots, hints.root(), findings);
         final Set<String> types = new TreeSet<>();
@@ -63,13 +82,68 @@ final class CephReader implements SystemReader {
                 type(types, "rack", hints.rackFrom(), List.of("rack"), items, findings),
                 type(types, "zone", hints.zoneFrom(), ZONE_TYPES, items, findings),
                 new HashSet<>(),
+                bytesPerWeight(items.values()),
+                new CephMaxAvail(),
+                hints,
                 findings);
         for (final ObjectNode root : chosen) {
             tree.walk(root, new Place("", "", ""), chosen.size() > 1 ? name(root) : "", 0);
         }
-        items.values().stream()
-                .filter(item -> isOsd(item) && !children.contains(Fields.text(item, "id")))
-                .forEach(osd -> findings.note("Left out, for they are not in the CRUSH tree", name(osd)));
+        findings.maxAvail(tree.maxAvail.byClass());
+        for (final ObjectNode item : items.values()) {
+            if (isOsd(item) && !children.contains(Fields.text(item, "id"))) {
+                if (Fields.scaled(item, TIB, "crush_weight") > 0) {
+                    findings.warn("Left out with their data, because the tree does not list them", name(item));
+                } else {
+                    findings.note("Left out, for they are not in the CRUSH tree", name(item));
+                }
+            }
+        }
+    }
+
+    /** Not all versions count the OSDs that are out or stray in the summary. */
+    private static void checkTotal(
+            final InventoryFile file,
+            final JsonNode document,
+            final String field,
+            final String what,
+            final Findings findings) {
+        final long stated = Fields.scaled(document.path("summary"), KIB, "total_" + field);
+        if (stated == Disk.UNKNOWN) {
+            return;
+        }
+        final Map<String, Range> osds = new HashMap<>();
+        for (final String list : List.of("nodes", "stray")) {
+            document.path(list).valueStream().filter(CephReader::isOsd).forEach(osd -> {
+                final long bytes = Math.max(0, Fields.scaled(osd, KIB, field));
+                final boolean isCounted = list.equals("nodes") && Fields.scaled(osd, TIB, "reweight") != 0;
+                osds.putIfAbsent(Fields.text(osd, "id"), new Range(isCounted ? bytes : 0, bytes));
+            });
+        }
+        findings.checkTotal(
+                file,
+                what,
+                Range.around(stated, stated * TOLERANCE),
+                osds.values().stream().reduce(Range.ZERO, Range::plus));
+    }
+
+    /** What a weight of 1.0 stands for on the OSDs that report a size: 1 TiB, unless the weights were set by hand. */
+    private static double bytesPerWeight(final Collection<ObjectNode> items) {
+        double bytes = 0;
+        double weights = 0;
+        for (final ObjectNode item : items) {
+            if (isOsd(item) && Fields.scaled(item, KIB, "kb") > 0 && Fields.scaled(item, TIB, "crush_weight") > 0) {
+                bytes += Fields.scaled(item, KIB, "kb");
+                weights += Fields.scaled(item, TIB, "crush_weight");
+            }
+        }
+        return weights == 0 || Math.abs(bytes / weights - 1) <= WEIGHT_TOLERANCE ? TIB : bytes / weights * TIB;
+    }
+
+    static void requireDepth(final int depth, final String name) {
+        if (depth > MAX_DEPTH) {
+            throw new ToolException("the CRUSH tree is deeper than " + MAX_DEPTH + " buckets at " + name);
+        }
     }
 
     private static void join(final Map<String, ObjectNode> items, final JsonNode item, final InventoryFile file) {
@@ -83,6 +157,10 @@ final class CephReader implements SystemReader {
                         + Fields.text(item, "id") + "; name files of one cluster, saved at the same time");
             }
             fields.properties().forEach(field -> known.putIfAbsent(field.getKey(), field.getValue()));
+            // Outputs from different moments may disagree.
+            if (Fields.text(item, "status").equals("down")) {
+                known.put("status", "down");
+            }
         }
     }
 
@@ -137,11 +215,16 @@ final class CephReader implements SystemReader {
     }
 
     private record Tree(
-            Map<String, ObjectNode> items, String rackType, String zoneType, Set<String> seen, Findings findings) {
+            Map<String, ObjectNode> items,
+            String rackType,
+            String zoneType,
+            Set<String> seen,
+            double bytesPerWeight,
+            CephMaxAvail maxAvail,
+            Hints hints,
+            Findings findings) {
         void walk(final JsonNode item, final Place above, final String root, final int depth) {
-            if (depth > MAX_DEPTH) {
-                throw new ToolException("the CRUSH tree is deeper than " + MAX_DEPTH + " buckets at " + name(item));
-            }
+            requireDepth(depth, name(item));
             if (!seen.add(Fields.text(item, "id"))) {
                 findings.note("In more than one place of the tree, and counted in the first", name(item));
                 return;
@@ -161,7 +244,8 @@ final class CephReader implements SystemReader {
             for (final String id : children(item)) {
                 final JsonNode child = items.get(id);
                 if (child == null) {
-                    findings.note("Left out, for the tree names them and does not list them", "id " + id);
+                    findings.warn(
+                            "Left out with their data, because the tree names them but does not list them", "id " + id);
                 } else {
                     walk(child, place, root, depth + 1);
                 }
@@ -172,26 +256,40 @@ final class CephReader implements SystemReader {
             final long measured = Fields.scaled(osd, KIB, "kb");
             final boolean isEstimated = measured <= 0;
             final long weight = Fields.scaled(osd, TIB, "crush_weight");
+            final long used = isEstimated ? Disk.UNKNOWN : Fields.scaled(osd, KIB, "kb_used");
+            final Disk.State state = state(osd, measured, used, weight);
+            final double unit = state == Disk.State.DOWN ? bytesPerWeight : TIB;
             if (isEstimated && weight > 0) {
                 findings.note(
-                        "The file has no size for these OSDs, so their CRUSH weight is used instead (weight 1.0 = 1 TiB)",
+                        "The file has no size for these OSDs, so their CRUSH weight is used instead (weight 1.0 = "
+                                + Text.bytes(Math.round(unit)) + ')',
+                        name(osd));
+            }
+            if (state == Disk.State.OUT && weight > 0) {
+                findings.warn(
+                        "These OSDs are out, and the plan assumes that their data has been rebuilt (check 'ceph status')",
                         name(osd));
             }
             if (place.node().isEmpty()) {
                 findings.note("In no host, and each taken as a host of its own", name(osd));
             }
-            final long used = isEstimated ? Disk.UNKNOWN : Fields.scaled(osd, KIB, "kb_used");
-            findings.add(
+            final Disk disk = new Disk(
                     name(osd),
-                    new Disk(
-                            name(osd),
-                            place.node().isEmpty() ? new Place(name(osd), place.rack(), place.zone()) : place,
-                            (root + ' ' + Fields.text(osd, "device_class")).strip(),
-                            isEstimated ? weight : measured,
-                            used,
-                            state(osd, measured, used, weight),
-                            isEstimated,
-                            metadataBytes(osd, used)));
+                    place.node().isEmpty() ? new Place(name(osd), place.rack(), place.zone()) : place,
+                    (root + ' ' + Fields.text(osd, "device_class")).strip(),
+                    isEstimated
+                            ? Math.round(weight * (unit / TIB))
+                            : findings.usableBytes(
+                                    name(osd), measured, used, Fields.scaled(osd, KIB, "kb_avail"), TOLERANCE),
+                    used,
+                    state,
+                    isEstimated,
+                    metadataBytes(osd, used));
+            findings.add(name(osd), disk);
+            maxAvail.add(
+                    hints.isOnePool() ? "" : disk.deviceClass(),
+                    disk,
+                    weight == Disk.UNKNOWN ? Math.max(0, measured) : weight);
         }
     }
 
@@ -207,11 +305,13 @@ final class CephReader implements SystemReader {
     /** Ceph tells a size of 0 for an OSD that is out or down; old versions tell no status beside it. */
     private static Disk.State state(final JsonNode osd, final long measured, final long used, final long weight) {
         final String status = Fields.text(osd, "status");
-        final boolean isOut = Fields.scaled(osd, TIB, "reweight") == 0 || status.equals("destroyed");
+        final boolean isDown = status.equals("down") || status.equals("destroyed");
+        final boolean isOut =
+                Fields.scaled(osd, TIB, "reweight") == 0 || status.equals("dne") || (weight == 0 && measured <= 0);
         if (isOut) {
-            return used > 0 && !status.equals("down") ? Disk.State.DRAINING : Disk.State.OUT;
+            return used > 0 && !isDown ? Disk.State.DRAINING : Disk.State.OUT;
         }
-        if (status.equals("down") || (status.isEmpty() && measured == 0)) {
+        if (isDown || (status.isEmpty() && measured == 0)) {
             return Disk.State.DOWN;
         }
         return weight == 0 ? Disk.State.DRAINING : Disk.State.UP;

@@ -9,46 +9,76 @@ import org.jspecify.annotations.Nullable;
 
 /** What a column of a table may hold, and its headings in English, German, French and Spanish. */
 enum CsvColumn {
-    NODE("node|nodename|host|hostname|server|servername|machine|knoten|rechner|serveur|noeud|hote|servidor|nodo"),
+    NODE(
+            "node|nodename|host|hostname|server|servername|machine|knoten|rechner|serveur|noeud|hote|servidor|nodo",
+            "computer|computername|machinename|system|systemname|fqdn"),
     RACK("rack|rackname|cabinet|schrank|baie|armoire|bastidor|armario"),
     ZONE(
             "zone|az|availabilityzone|site|datacenter|datacentre|dc|location|room|standort|rechenzentrum|rz|raum|salle|zona|sitio"),
-    DISK("disk|diskname|diskid|drive|device|osd|serial|serialnumber|platte|laufwerk|gerat|disque|disco"),
+    DISK(
+            "disk|diskname|diskid|drive|device|osd|serial|serialnumber|platte|laufwerk|gerat|disque|disco",
+            "dev|device(name|id|path)|drive(name|id|letter)|serial(no|nr)|sn|seriennummer|wwn|filesystem|mountpoint"),
     DISKS("disks|drives|diskcount|drivecount|numberofdisks|numberofdrives|count|qty|quantity|platten|festplatten|anzahl"
             + "|anzahlplatten|disques|discos"),
     DISK_SIZE("(disk|drive)(size|capacity)|(size|capacity)(per|ofeach)?(disk|drive)|(grosse|kapazitat)(je|pro)platte"
             + "|plattengrosse|(taille|capacite)(par|du)disque|(tamano|capacidad)(por|del)disco"),
-    TOTAL_SIZE("total|total(size|capacity)|rawcapacity|gesamt|gesamt(grosse|kapazitat)|capacitetotale|capacidadtotal"),
+    TOTAL_SIZE(
+            "total|total(size|capacity)|rawcapacity|gesamt|gesamt(grosse|kapazitat)|capacitetotale|capacidadtotal",
+            "(total|raw|totalraw)(disk|drive)?(space|storage|size|capacity)|(disk|drive)?(space|storage|size|capacity)total|raw|espacetotal|espaciototal|gesamtspeicher(platz)?"),
     /** Of one disk or of all in the row: the heading does not say. */
-    SIZE("size|capacity|grosse|kapazitat|taille|capacite|tamano|capacidad"),
+    SIZE("size|capacity|grosse|kapazitat|taille|capacite|tamano|capacidad", "space|diskspace|storage|speicher(platz)?"),
     USED(
-            "used|use|usage|usedspace|usedcapacity|utili[sz]ation|fill|full|belegt|belegung|genutzt|auslastung|utilise|utilisation|usado|uso"),
-    FREE("free|freespace|available|avail|frei|verfugbar|libre|disponible"),
+            "used|use|usage|usedspace|usedcapacity|utili[sz]ation|fill|full|belegt|belegung|genutzt|auslastung|utilise|utilisation|usado|uso",
+            "(disk|drive|space|storage|size|capacity|total|raw|percent|pct)+(used|use|usage)|used(disk|space|storage|size|percent|pct)+|inuse|utili[sz]ed|occupied|espaceutilise|espaciousado|belegterspeicher(platz)?"),
+    FREE(
+            "free|freespace|available|avail|frei|verfugbar|libre|disponible",
+            "(disk|drive|space|storage|size|capacity|total|percent|pct)+(free|available|remaining|left)|(free|available|avail|remaining)(disk|space|storage|size|capacity|percent|pct)+|remaining|unused|espacelibre|espaciolibre|freierspeicher(platz)?"),
     CLASS("class|deviceclass|disktype|drivetype|type|tier|media|klasse|typ|classe|clase|tipo"),
-    STATE("state|status|zustand|etat|estado");
+    STATE("state|status|zustand|etat|estado"),
+    /** Free text; only words that mean a failure count. */
+    HEALTH("health|healthstatus|smart|smartstatus|condition");
 
     /** At the end of a heading, as in {@code Size (TB)} or {@code used_gib}; a percent sign anywhere. */
-    private static final Pattern UNIT =
-            Pattern.compile("(?i)%|(?:(?<=[^\\p{L}])in )?(?<=[^\\p{L}])([kmgtp]i?[bo]|bytes|percent)(?=[)\\] ]*$)");
+    private static final Pattern UNIT = Pattern.compile(
+            "(?i)%|(?:(?<=[^\\p{L}])in )?(?:(?<=[^\\p{L}])|(?-i:(?<=\\p{Ll})(?=[KMGTP]i?B)))([kmgtp]i?[bo]|bytes|percent)(?=[)\\] ]*$)");
 
     private final Pattern headings;
+    private final Pattern rareHeadings;
 
     CsvColumn(final String headings) {
+        this(headings, "(?!)");
+    }
+
+    CsvColumn(final String headings, final String rareHeadings) {
         this.headings = Pattern.compile(headings);
+        this.rareHeadings = Pattern.compile(rareHeadings);
     }
 
     /** Null for a heading that is not known. */
     static @Nullable CsvColumn of(final String heading) {
-        final String plain = Normalizer.normalize(unitIn(heading).replaceAll(""), Normalizer.Form.NFKD)
+        final String plain = plain(heading);
+        return Stream.concat(
+                        Stream.of(values())
+                                .filter(column -> column.headings.matcher(plain).matches()),
+                        Stream.of(values())
+                                .filter(column ->
+                                        column.rareHeadings.matcher(plain).matches()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether a heading counts only if the table has no usual one for this column. */
+    boolean isRare(final String heading) {
+        return !headings.matcher(plain(heading)).matches();
+    }
+
+    private static String plain(final String heading) {
+        return Normalizer.normalize(unitIn(heading).replaceAll(""), Normalizer.Form.NFKD)
                 .toLowerCase(Locale.ROOT)
                 .replace("\u00DF", "ss")
                 .replace("\u0153", "oe")
                 .replaceAll("[^\\p{L}\\d]", "")
                 .replace("groesse", "grosse");
-        return Stream.of(values())
-                .filter(column -> column.headings.matcher(plain).matches())
-                .findFirst()
-                .orElse(null);
     }
 
     /** The unit that a heading names; empty: none. */

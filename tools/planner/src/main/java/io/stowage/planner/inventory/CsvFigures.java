@@ -81,7 +81,7 @@ final class CsvFigures {
 
     /** Used or free bytes of all disks of a row, which have that capacity. */
     long part(final CsvRow row, final CsvColumn column, final long capacityBytes) {
-        final long bytes = read(row, column, hints.usedUnit(), "--used-unit %, fraction, TB or TiB", capacityBytes);
+        final long bytes = amount(row, column, capacityBytes);
         if (bytes > capacityBytes) {
             throw fault(
                     row,
@@ -89,6 +89,17 @@ final class CsvFigures {
                     "is more than the " + Text.bytes(capacityBytes) + " of the row's disks; correct it, or its unit");
         }
         return bytes;
+    }
+
+    /** The same without a limit. */
+    long amount(final CsvRow row, final CsvColumn column, final long capacityBytes) {
+        return read(row, column, hints.usedUnit(), "--used-unit %, fraction, TB or TiB", capacityBytes);
+    }
+
+    /** Half a unit of the last digit of a cell, as a share of its value. */
+    double roundingError(final CsvRow row, final CsvColumn column) {
+        final String digits = header.cell(row, column).replaceAll("\\D", "");
+        return digits.isEmpty() ? 0 : 0.5 / Math.max(1, Double.parseDouble(digits));
     }
 
     private long read(

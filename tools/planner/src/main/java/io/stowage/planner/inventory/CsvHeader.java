@@ -1,8 +1,11 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.common.text.ToolException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param indexes of the columns that are read.
  */
 record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
-    private static final String SEPARATORS = ";\t,|";
+    private static final String SEPARATORS = ";\t,|\u2502";
     private static final int ROWS_SEARCHED = 30;
-    private static final int MAX_COLUMNS = 1_000;
+    private static final int ROWS_COMPARED = 10_000;
+    private static final Pattern SIZE_CELL = Pattern.compile("(?i).*\\d\\s*([kmgtp]i?[bo]?|b|bytes)");
     private static final Pattern UNIT_ALONE = Pattern.compile("(?i)[(\\[]?(%|[kmgtp]i?[bo]|bytes)?[)\\]]?");
 
     /** Finds it and the separator: the row with the most headings that are known, or else with the most cells. */
@@ -32,13 +36,13 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                 .chars()
                 .boxed()
                 .flatMap(separator -> CsvRow.split(file, (char) (int) separator, ROWS_SEARCHED).stream()
-                        .filter(row -> row.cells().size() > 1 && row.cells().size() <= MAX_COLUMNS)
+                        .filter(row -> row.cells().size() > 1 && row.cells().size() <= CsvRow.MAX_CELLS)
                         .map(row -> new CsvHeader(row, (char) (int) separator, Map.of())))
                 .reduce((first, other) -> better.compare(other, first) > 0 ? other : first)
                 .orElseThrow(() -> file.fault(
                         "it is no inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and no table with commas,"
                                 + " semicolons or tabs; 'stowage plan --help' names what to save"));
-        final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, indexes(file, best.row, told));
+        final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, told));
         header.check(file, told);
         return header;
     }
@@ -88,21 +92,81 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         return usual == null || told.containsKey(usual) ? null : usual;
     }
 
-    private static Map<CsvColumn, Integer> indexes(
-            final InventoryFile file, final CsvRow row, final Map<CsvColumn, String> told) {
-        final Map<CsvColumn, Integer> indexes = new EnumMap<>(CsvColumn.class);
+    private Map<CsvColumn, Integer> indexes(final InventoryFile file, final Map<CsvColumn, String> told) {
+        final Map<CsvColumn, List<Integer>> candidates = new EnumMap<>(CsvColumn.class);
         for (int i = 0; i < row.cells().size(); i++) {
             final CsvColumn column = column(row.cell(i), told);
-            final Integer other = column == null ? null : indexes.put(column, i);
-            if (column != null && other != null) {
-                throw file.fault(
-                        row.line(),
-                        "both '" + row.cell(other) + "' and '" + row.cell(i) + "' may be the column for "
-                                + column.word() + "; choose by --column '" + column.word() + '=' + row.cell(other)
-                                + "'");
+            if (column != null) {
+                candidates.computeIfAbsent(column, first -> new ArrayList<>()).add(i);
             }
         }
-        return indexes;
+        final Map<CsvColumn, Integer> chosen = new EnumMap<>(CsvColumn.class);
+        candidates.forEach((column, all) -> chosen.put(
+                column,
+                all.size() == 1 ? all.getFirst() : choose(file, column, all, chosen.getOrDefault(CsvColumn.NODE, -1))));
+        // Beside a plain size, a rare heading for a total is more likely about the node than about the row.
+        final Integer total = chosen.get(CsvColumn.TOTAL_SIZE);
+        final Integer size = chosen.get(CsvColumn.SIZE);
+        if (total != null
+                && size != null
+                && !told.containsKey(CsvColumn.TOTAL_SIZE)
+                && CsvColumn.TOTAL_SIZE.isRare(row.cell(total))
+                && !CsvColumn.SIZE.isRare(row.cell(size))) {
+            chosen.remove(CsvColumn.TOTAL_SIZE);
+        }
+        return chosen;
+    }
+
+    /** Of several columns for the same thing: the name that distinguishes the most disks, or a size rather than a share. Others are ambiguous. */
+    private int choose(final InventoryFile file, final CsvColumn column, final List<Integer> all, final int node) {
+        final List<CsvRow> rows = CsvRow.split(file, separator, ROWS_COMPARED).stream()
+                .filter(below -> below.line() > row.line())
+                .toList();
+        final Comparator<Integer> usualFirst = Comparator.comparing(i -> column.isRare(row.cell(i)));
+        if (column == CsvColumn.DISK) {
+            final Map<Integer, Long> names = all.stream()
+                    .collect(Collectors.toMap(
+                            i -> i,
+                            i -> rows.stream()
+                                    .filter(below -> !below.cell(i).isEmpty())
+                                    .map(below -> List.of(below.cell(node), below.cell(i)))
+                                    .distinct()
+                                    .count()));
+            return Collections.min(
+                    all,
+                    Comparator.<Integer>comparingLong(i -> -names.getOrDefault(i, 0L))
+                            .thenComparing(i -> Findings.key(row.cell(i)).startsWith("seri"))
+                            .thenComparing(usualFirst));
+        }
+        List<Integer> left = all;
+        if (column == CsvColumn.USED || column == CsvColumn.FREE) {
+            final List<Integer> shares =
+                    all.stream().filter(i -> isShare(i, rows)).toList();
+            final List<Integer> sizes = all.stream()
+                    .filter(i -> !shares.contains(i) && hasSizeUnit(i, rows))
+                    .toList();
+            left = !sizes.isEmpty() ? sizes : !shares.isEmpty() ? shares : all;
+        }
+        final List<Integer> best = left.stream().sorted(usualFirst).toList();
+        if (best.size() > 1 && column != CsvColumn.HEALTH && usualFirst.compare(best.get(0), best.get(1)) == 0) {
+            final String first = row.cell(best.get(0));
+            throw file.fault(
+                    row.line(),
+                    "both '" + first + "' and '" + row.cell(best.get(1)) + "' may be the column for " + column.word()
+                            + "; choose by --column '" + column.word() + '=' + first + "'");
+        }
+        return best.getFirst();
+    }
+
+    private boolean isShare(final int index, final List<CsvRow> rows) {
+        return CsvColumn.unit(row.cell(index)).equals("%")
+                || rows.stream().anyMatch(below -> below.cell(index).endsWith("%"));
+    }
+
+    private boolean hasSizeUnit(final int index, final List<CsvRow> rows) {
+        return !CsvColumn.unit(row.cell(index)).isEmpty()
+                || rows.stream()
+                        .anyMatch(below -> SIZE_CELL.matcher(below.cell(index)).matches());
     }
 
     private void check(final InventoryFile file, final Map<CsvColumn, String> told) {

@@ -8,18 +8,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads a table that somebody keeps by hand: a row for each disk, or for the equal disks of a node. */
 final class CsvReader implements SystemReader {
-    private static final Pattern SUM = Pattern.compile(
-            "(?iu)(grand |sub-?)?totals?|sum|summe|gesamt|gesamtsumme|zwischensumme|insgesamt|somme|suma|average|mittelwert");
-    private static final Pattern NOTHING = Pattern.compile("(?i)[-\\p{Pd}?: ]*|#?n/?a|null|nan|none|unknown");
+    /** Used and free space may miss the size by this share through rounding. */
+    private static final double ROUNDING = 0.01;
+
+    private static final Pattern UNHEALTHY =
+            Pattern.compile("(?i)\\b(fail|warn|bad|crit|degrad|unhealthy|error|caution|pred)");
+    private static final String LEFT_OUT = "Left out, as sums or remarks";
+    private static final Pattern NOTHING =
+            Pattern.compile("(?i)[-\\p{Pd}?:=+ \\u2500-\\u257F]*|#?n/?a|null|nan|none|unknown");
     private static final Map<Disk.State, Pattern> STATES = Map.of(
             Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv"),
             Disk.State.MAINTENANCE, Pattern.compile("maintenance|wartung"),
             Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning"),
-            Disk.State.DOWN, Pattern.compile("down|dead|failed|lost|offline|defekt"),
+            Disk.State.DOWN,
+                    Pattern.compile(
+                            "down|dead|failed|lost|offline|defekt|faulted|faulty|broken|missing|unavail(able)?|ausgefallen"),
             Disk.State.OUT, Pattern.compile("out|spare|retired|removed|decommissioned"));
 
     @Override
@@ -43,35 +51,55 @@ final class CsvReader implements SystemReader {
                         "it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
             }
             final List<CsvRow> rows = all.stream()
-                    .filter(row -> row.line() > header.row().line() && hasDisks(file, header, row, findings))
+                    .filter(row -> row.line() > header.row().line() && hasFigures(file, header, row, findings))
                     .toList();
-            final Sheet sheet = new Sheet(header, new CsvFigures(file, header, rows, hints, findings), findings);
-            rows.forEach(sheet::read);
+            final Set<CsvRow> totals = rows.stream()
+                    .filter(row -> CsvSums.isLabelled(header, row))
+                    .collect(Collectors.toCollection(HashSet::new));
+            final List<CsvRow> others =
+                    rows.stream().filter(row -> !totals.contains(row)).toList();
+            final CsvFigures figures = new CsvFigures(file, header, others, hints, findings);
+            final CsvSums sums = new CsvSums(file, header, figures);
+            totals.addAll(sums.unlabelled(others));
+            final Sheet sheet = new Sheet(header, figures, sums, findings);
+            for (final CsvRow row : rows) {
+                if (totals.contains(row)) {
+                    findings.note(LEFT_OUT, "'" + filled(row).getFirst() + "'");
+                    sums.addTotal(row);
+                    sheet.skip(row);
+                } else {
+                    sheet.read(row);
+                }
+            }
+            sums.check(findings);
         }
     }
 
-    /** Not a repeated heading, a sum, a comment or a footnote. */
-    private static boolean hasDisks(
+    private static List<String> filled(final CsvRow row) {
+        return row.cells().stream()
+                .filter(cell -> !NOTHING.matcher(cell).matches())
+                .toList();
+    }
+
+    /** Not a repeated heading, a comment or a footnote. */
+    private static boolean hasFigures(
             final InventoryFile file, final CsvHeader header, final CsvRow row, final Findings findings) {
         if (row.isUnclosed()) {
             throw file.fault(row.line(), "a quote is opened and never closed");
         }
-        final List<String> filled = row.cells().stream()
-                .filter(cell -> !NOTHING.matcher(cell).matches())
-                .toList();
+        final List<String> filled = filled(row);
         if (filled.isEmpty() || row.cells().equals(header.row().cells())) {
             return false;
         }
         if (filled.size() == 1
                 || filled.getFirst().startsWith("#")
-                || Stream.of(filled.getFirst(), header.cell(row, CsvColumn.NODE))
-                        .anyMatch(cell -> SUM.matcher(cell.replace(":", "")).matches())
                 || (header.cell(row, CsvColumn.NODE).isEmpty()
                         && header.cell(row, header.size()).isEmpty())) {
-            findings.note("Left out, as sums or remarks", "'" + filled.getFirst() + "'");
+            findings.note(LEFT_OUT, "'" + filled.getFirst() + "'");
             return false;
         }
-        if (row.cells().stream().skip(header.row().cells().size()).anyMatch(cell -> !cell.isEmpty())) {
+        if (!CsvSums.isLabelled(header, row)
+                && row.cells().stream().skip(header.row().cells().size()).anyMatch(cell -> !cell.isEmpty())) {
             throw file.fault(
                     row.line(),
                     "it has more cells than there are headings; put quotes around a cell that has a '"
@@ -84,16 +112,25 @@ final class CsvReader implements SystemReader {
     private static final class Sheet {
         private final CsvHeader header;
         private final CsvFigures figures;
+        private final CsvSums sums;
         private final Findings findings;
         private final Map<String, Integer> disksOfNode = new HashMap<>();
         private final Map<String, Integer> disksOfKind = new HashMap<>();
         private final Set<List<String>> seen = new HashSet<>();
         private String nodeAbove = "";
 
-        Sheet(final CsvHeader header, final CsvFigures figures, final Findings findings) {
+        Sheet(final CsvHeader header, final CsvFigures figures, final CsvSums sums, final Findings findings) {
+            this.sums = sums;
             this.header = header;
             this.figures = figures;
             this.findings = findings;
+        }
+
+        /** In a pivot table, a subtotal names the node of the rows below it. */
+        void skip(final CsvRow total) {
+            if (!CsvSums.isLabelled(header, total)) {
+                nodeAbove = header.cell(total, CsvColumn.NODE);
+            }
         }
 
         void read(final CsvRow row) {
@@ -113,10 +150,24 @@ final class CsvReader implements SystemReader {
                         "Equal rows count as a disk each (a column 'disk' with names distinguishes them)",
                         place.node());
             }
-            final long size = diskSize(row, count);
-            final long used = used(row, size > Inventory.MAX_BYTES / count ? Long.MAX_VALUE : size * count, count);
-            final String deviceClass = text(row, CsvColumn.CLASS);
             final Disk.State state = state(row);
+            final boolean isSized =
+                    state == Disk.State.UP || !text(row, header.size()).isEmpty();
+            final long size = isSized ? diskSize(row, count) : 0;
+            final long capacity = size > Inventory.MAX_BYTES / count ? Long.MAX_VALUE : size * count;
+            final long used = isSized ? used(row, capacity, count) : Disk.UNKNOWN;
+            final long free = !isSized || text(row, CsvColumn.FREE).isEmpty() || (state == Disk.State.DOWN && used == 0)
+                    ? Disk.UNKNOWN
+                    : figures.amount(row, CsvColumn.FREE, capacity);
+            final long usable = findings.usableBytes(place.node(), capacity, used, free, ROUNDING);
+            sums.add(row, place, capacity, used);
+            final String deviceClass = text(row, CsvColumn.CLASS);
+            if (state != Disk.State.DOWN
+                    && UNHEALTHY.matcher(text(row, CsvColumn.HEALTH)).find()) {
+                findings.warn(
+                        "Counted as running despite their '" + header.heading(CsvColumn.HEALTH) + "' (try --lose)",
+                        name.isEmpty() ? place.node() : name + " on " + place.node());
+            }
             final String node = Findings.key(place.node());
             // Disks without names are known by their number among the equal ones, so that a second file does not double
             // them.
@@ -129,7 +180,7 @@ final class CsvReader implements SystemReader {
                                 isNamed ? name : "disk " + disksOfNode.merge(node, 1, Integer::sum),
                                 place,
                                 deviceClass,
-                                size,
+                                usable == capacity ? size : Math.ceilDiv(usable, count),
                                 used == Disk.UNKNOWN ? used : used / count + (i < used % count ? 1 : 0),
                                 state,
                                 false));

@@ -3,16 +3,24 @@ package io.stowage.planner.inventory;
 import io.stowage.common.text.Typed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A row of a table as RFC 4180 has it, with any separator.
  *
  * @param line  on which it begins, from 1.
- * @param cells without quotes, and without blanks around them.
+ * @param cells without quotes or Markdown, and without blanks around them.
  */
 record CsvRow(int line, List<String> cells) {
     /** A longer cell is a remark, or of a file that is no table; its rest is dropped. */
     private static final int MAX_CELL_LENGTH = 500;
+
+    /** Further cells of a row are dropped. */
+    static final int MAX_CELLS = 1_000;
+
+    private static final Pattern LINK = Pattern.compile("\\[([^\\[\\]]++)]\\([^()]*+\\)");
+    private static final Pattern MARKUP = Pattern.compile("\\*\\*|`|</?(?:b|i|em|strong|code|br ?/?)>|\\\\(?=[_*.#-])");
+    private static final Pattern EMPHASIS = Pattern.compile("(?<!\\S)(\\*|_{1,3}+)(\\S.*?)\\1(?!\\S)");
 
     /** The first rows of a file that are not empty. */
     static List<CsvRow> split(final InventoryFile file, final char separator, final int maxRows) {
@@ -39,7 +47,9 @@ record CsvRow(int line, List<String> cells) {
                 }
                 isBlank &= c == ' ';
             } else {
-                cells.add(cell.isEmpty() ? "" : Typed.value(cell.toString().strip()));
+                if (cells.size() <= MAX_CELLS) {
+                    cells.add(cell.isEmpty() ? "" : plain(cell.toString()));
+                }
                 cell.setLength(0);
                 isBlank = true;
                 if (c == '\n') {
@@ -55,6 +65,11 @@ record CsvRow(int line, List<String> cells) {
             rows.add(new CsvRow(first, List.of()));
         }
         return rows;
+    }
+
+    private static String plain(final String cell) {
+        final String text = MARKUP.matcher(LINK.matcher(cell).replaceAll("$1")).replaceAll("");
+        return Typed.value(EMPHASIS.matcher(text).replaceAll("$2").strip());
     }
 
     /** Whether a quote opens in it that never closes, so that it swallows the rest of the file. */

@@ -58,8 +58,8 @@ public record Disk(
         return new Disk(name, other, otherClass, capacityBytes, usedBytes, state, isEstimated, metadataBytes);
     }
 
-    Disk filledTo(final long ppm) {
-        return new Disk(name, place, deviceClass, capacityBytes, Math.round(capacityBytes * (ppm / 1e6)), state, true);
+    Disk estimated(final long capacity, final long used, final long metadata) {
+        return new Disk(name, place, deviceClass, capacity, used, state, true, metadata);
     }
 
     /** As in {@code osd.4 on host-a}. */

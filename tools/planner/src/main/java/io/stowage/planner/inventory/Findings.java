@@ -4,16 +4,17 @@ import io.stowage.common.text.NaturalOrder;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class Findings {
     private final Map<String, Place> places = new HashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
     private final Map<String, Set<String>> notes = new LinkedHashMap<>();
+    private final Set<String> warnings = new HashSet<>();
+    private Map<String, Long> maxAvailBytes = Map.of();
+    private boolean hasMissingData;
     private @Nullable Redundancy redundancy;
     private long capacityBytes;
 
@@ -59,14 +63,65 @@ final class Findings {
         notes.computeIfAbsent(sentence, first -> new LinkedHashSet<>()).add(name);
     }
 
+    /** A note that is shown next to the verdict. */
+    void warn(final String sentence) {
+        warnings.add(sentence);
+        note(sentence);
+    }
+
+    void warn(final String sentence, final String name) {
+        warnings.add(sentence);
+        note(sentence, name);
+    }
+
+    /** Warns if a total in a file is not the sum of what the file lists. */
+    void checkTotal(final InventoryFile file, final String what, final Range stated, final Range sum) {
+        if (!stated.overlaps(sum)) {
+            warn(
+                    "The totals in " + file.name()
+                            + " differ from the sum of its rows, so rows may be missing or repeated",
+                    what + " is " + Text.bytes(Math.round(stated.middle())) + " but the rows add up to "
+                            + Text.bytes(Math.round(sum.middle())));
+        }
+    }
+
+    /**
+     * The size of a disk without the space that is neither used nor free: reserved, or taken by other files.
+     *
+     * @param tolerance the share of the size that may be a rounding error.
+     */
+    long usableBytes(final String name, final long size, final long used, final long free, final double tolerance) {
+        if (used == Disk.UNKNOWN || free == Disk.UNKNOWN || size - used - free <= size * tolerance) {
+            return size;
+        }
+        note("Counted as used plus free space, because the rest of their size is not available", name);
+        return used + free;
+    }
+
+    Vocabulary words() {
+        return words;
+    }
+
+    void missingData() {
+        hasMissingData = true;
+    }
+
+    void maxAvail(final Map<String, Long> bytesByClass) {
+        maxAvailBytes = bytesByClass;
+    }
+
     void redundancy(final Redundancy found) {
         redundancy = found;
     }
 
-    /** Adds a disk, unless one with that identity is there. */
+    /** Adds a disk, unless one with that identity is there. One whose data has to be copied elsewhere counts even without a size. */
     void add(final String identity, final Disk found) {
-        if (found.capacityBytes() <= 0) {
-            note("Left out, for want of a size", found.title());
+        if (found.capacityBytes() <= 0 && found.state() == Disk.State.OUT) {
+            note("Out of service and without a size, so left out", found.title());
+            return;
+        }
+        if (found.capacityBytes() <= 0 && found.state() == Disk.State.UP) {
+            warn("Left out with any data they hold, because they have no size", found.title());
             return;
         }
         final Disk disk =
@@ -74,6 +129,12 @@ final class Findings {
         final Disk known = disks.putIfAbsent(key(identity), disk);
         if (known == null) {
             count(disk);
+        } else if (known.capacityBytes() == disk.capacityBytes()
+                && known.place().node().equals(disk.place().node())
+                && disk.state() == Disk.State.DOWN
+                && known.state() != Disk.State.DOWN) {
+            note("Listed more than once, and counted as down", disk.title());
+            disks.put(key(identity), disk);
         } else if (known.capacityBytes() == disk.capacityBytes()
                 && known.place().node().equals(disk.place().node())) {
             note("Listed more than once, and counted as first listed", disk.title());
@@ -95,7 +156,7 @@ final class Findings {
                     + ") the disks have more than 1 EiB, the most that a plan takes; check the unit of the sizes");
         }
         capacityBytes += bytes;
-        if (disk.usedBytes() > disk.capacityBytes()) {
+        if (disk.usedBytes() > Math.max(0, disk.capacityBytes())) {
             note("Holding more than their size", disk.title());
         }
     }
@@ -133,42 +194,43 @@ final class Findings {
     }
 
     Inventory inventory(final String system) {
-        if (disks.values().stream().allMatch(disk -> disk.state() == Disk.State.OUT)) {
+        if (disks.values().stream().allMatch(disk -> disk.state() == Disk.State.OUT || disk.capacityBytes() <= 0)) {
             throw new ToolException(
                     "read as " + system + ", the files list no " + words.disk() + " that has a size and is in use");
         }
-        final List<Disk> all = disks.values().stream()
+        final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
+        final List<Disk> listed = disks.values().stream()
                 .map(disk -> disk.at(places.getOrDefault(disk.place().node(), disk.place()), disk.deviceClass()))
                 .sorted(Comparator.comparing((Disk disk) -> disk.place().node(), NaturalOrder::compare)
                         .thenComparing(Disk::name, NaturalOrder::compare))
-                .map(this::withUse)
                 .toList();
+        final List<Disk> all = Estimates.complete(listed, known == null ? Redundancy.USUAL : known, hints, this);
+        capacityBytes = 0;
+        all.forEach(this::count);
         all.forEach(this::noteState);
         notePlaces(all);
         if (all.stream().map(Disk::deviceClass).distinct().count() > 1) {
             note("Each class of " + words.disk() + "s is planned on its own; --one-pool plans all as one");
         }
-        final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
         if (known == null) {
             note("The files do not give the redundancy: " + Redundancy.USUAL
                     + " are assumed; change this with --redundancy 2 or 4+2");
         }
-        final List<String> sentences = new ArrayList<>();
-        notes.forEach((sentence, names) -> sentences.add(sentence + (names.isEmpty() ? "" : ": " + some(names)) + '.'));
-        return new Inventory(system, all, known, sentences);
+        return new Inventory(
+                system,
+                all,
+                known,
+                sentences(any -> true),
+                sentences(warnings::contains),
+                hasMissingData,
+                maxAvailBytes);
     }
 
-    private Disk withUse(final Disk disk) {
-        if (disk.usedBytes() != Disk.UNKNOWN || disk.state() == Disk.State.OUT) {
-            return disk;
-        }
-        final Long ppm = hints.fillPpm();
-        if (ppm == null) {
-            note("Assumed to be empty, because their usage is not given (set it with --fill 60%)", disk.title());
-            return disk;
-        }
-        note("Estimated as " + Text.percent(ppm, 1_000_000) + " full, by --fill", disk.title());
-        return disk.filledTo(ppm);
+    private List<String> sentences(final Predicate<String> wanted) {
+        return notes.entrySet().stream()
+                .filter(note -> wanted.test(note.getKey()))
+                .map(note -> note.getKey() + (note.getValue().isEmpty() ? "" : ": " + some(note.getValue())) + '.')
+                .toList();
     }
 
     private void noteState(final Disk disk) {

@@ -2,7 +2,9 @@ package io.stowage.planner.inventory;
 
 import io.stowage.common.text.Text;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,10 +14,22 @@ import java.util.regex.Pattern;
 /** Reads {@code hdfs dfsadmin -report}: sections by state, and in them a block of lines for each datanode. */
 final class HdfsReader implements SystemReader {
     private static final Pattern SIGN = Pattern.compile("(?im)^[ \\t]*+(DFS Used|Configured Capacity) ?: ");
-    private static final Pattern SECTION = Pattern.compile("([a-z ]{1,40}) datanodes \\((\\d{1,9})\\):");
+    private static final Pattern SECTION = Pattern.compile("([a-z ]{1,40}) datanodes(?: ?\\((\\d{1,9})\\))?:");
+
+    /** Up to Hadoop 2.4. Hadoop 1 has no sections, and lists the dead datanodes last. */
+    private static final Pattern AVAILABLE =
+            Pattern.compile("datanodes available: (\\d{1,9}) \\((\\d{1,9}) total, \\d+ dead\\)");
+
+    private static final Pattern MISSING = Pattern.compile("(missing (?:blocks|block groups)): ([1-9]\\d{0,17})");
+    private static final Pattern DEGRADED =
+            Pattern.compile("(under[ -]replicated blocks|low redundancy block(?:s| groups)|blocks with corrupt replicas"
+                    + "|block groups with corrupt internal blocks): ([1-9]\\d{0,17})");
+
+    /** Of a total: the datanodes are queried a moment after it. */
+    private static final double TOLERANCE = 0.005;
 
     /** The size in the brackets is rounded, and its TB are TiB. */
-    private static final Pattern BYTES = Pattern.compile("(\\d{1,18}) *\\(.*\\)");
+    private static final Pattern BYTES = Pattern.compile("(\\d{1,18})\\s*\\(.*\\)");
 
     @Override
     public String system() {
@@ -29,36 +43,97 @@ final class HdfsReader implements SystemReader {
 
     @Override
     public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
-        findings.note(
-                "HDFS lists no single disks: each datanode counts as one, of its Configured Capacity less Non DFS Used");
+        findings.note("HDFS lists no single disks: each datanode counts as one, of its DFS Used plus DFS Remaining");
         for (final InventoryFile file : files) {
-            final List<Datanode> datanodes = new ArrayList<>();
-            long announced = 0;
-            boolean isDead = false;
-            int number = 0;
-            for (final String line : file.text().lines().map(String::strip).toList()) {
-                number++;
-                final Matcher section = SECTION.matcher(line.toLowerCase(Locale.ROOT));
-                final int colon = line.indexOf(':');
-                final String label = Findings.key(line.substring(0, Math.max(0, colon)));
-                if (section.matches()) {
-                    isDead = section.group(1).equals("dead");
-                    announced += Integer.parseInt(section.group(2));
-                } else if (label.equals("name")) {
-                    datanodes.add(new Datanode(file, number, isDead, new HashMap<>()));
-                }
-                if (colon > 0 && !datanodes.isEmpty()) {
-                    datanodes
-                            .getLast()
-                            .fields()
-                            .putIfAbsent(label, line.substring(colon + 1).strip());
-                }
+            final Map<String, String> totals = new HashMap<>();
+            final Map<String, Datanode> datanodes = new LinkedHashMap<>();
+            for (final Datanode datanode : datanodes(file, totals, findings)) {
+                findings.add(datanode.address(), datanode.disk());
+                datanodes.putIfAbsent(datanode.address(), datanode);
             }
-            if (datanodes.size() < announced) {
-                throw file.fault("it announces " + Text.count(announced, "datanode") + " and lists " + datanodes.size()
-                        + "; save the whole output of 'hdfs dfsadmin -report'");
+            for (final String label : List.of("Configured Capacity", "DFS Used", "DFS Remaining")) {
+                checkTotal(file, label, totals, datanodes.values(), findings);
             }
-            datanodes.forEach(datanode -> findings.add(datanode.address(), datanode.disk()));
+            if ("0".equals(totals.get("underreplicatedblocks"))
+                    && datanodes.values().stream().anyMatch(datanode -> datanode.state() == Disk.State.DOWN)) {
+                findings.note("No block is under-replicated, so HDFS may have rebuilt the data of the dead datanodes"
+                        + " already; the plan still counts it as lost");
+            }
+        }
+    }
+
+    /** Puts the lines above the first datanode into the totals. */
+    private static List<Datanode> datanodes(
+            final InventoryFile file, final Map<String, String> totals, final Findings findings) {
+        final List<Datanode> datanodes = new ArrayList<>();
+        long announced = 0;
+        long firstDead = Long.MAX_VALUE;
+        for (final InventoryFile.Line line : file.eachLine()) {
+            final String text = line.text().strip();
+            final String lower = text.toLowerCase(Locale.ROOT).replaceAll("\\s+", " ");
+            final Matcher section = SECTION.matcher(lower);
+            final Matcher available = AVAILABLE.matcher(lower);
+            final int colon = text.indexOf(':');
+            final String label = Findings.key(text.substring(0, Math.max(0, colon)));
+            if (section.matches()) {
+                firstDead = section.group(1).equals("dead") ? datanodes.size() : Long.MAX_VALUE;
+                announced += section.group(2) == null ? 0 : Integer.parseInt(section.group(2));
+            } else if (available.matches()) {
+                firstDead = datanodes.size() + Long.parseLong(available.group(1));
+                announced += Integer.parseInt(available.group(2));
+            } else if (label.equals("name")) {
+                datanodes.add(new Datanode(file, line.number(), datanodes.size() >= firstDead, new HashMap<>()));
+                file.requireFewEntries(datanodes.size());
+            } else {
+                warnOfBlocks(lower, findings);
+            }
+            if (colon > 0) {
+                (datanodes.isEmpty() ? totals : datanodes.getLast().fields())
+                        .putIfAbsent(label, text.substring(colon + 1).strip());
+            }
+        }
+        if (datanodes.size() < announced) {
+            throw file.fault("it announces " + Text.count(announced, "datanode") + " and lists " + datanodes.size()
+                    + "; save the whole output of 'hdfs dfsadmin -report'");
+        }
+        return datanodes;
+    }
+
+    private static void warnOfBlocks(final String line, final Findings findings) {
+        final Matcher missing = MISSING.matcher(line);
+        final Matcher degraded = DEGRADED.matcher(line);
+        if (missing.matches()) {
+            findings.missingData();
+            findings.warn("HDFS reports data that cannot be read today", counted(missing));
+        } else if (degraded.matches()) {
+            findings.warn("HDFS reports data that lacks copies today, so a loss may cost more", counted(degraded));
+        } else if (line.startsWith("safe mode is on")) {
+            findings.warn("HDFS is in safe mode, so its figures may be incomplete");
+        }
+    }
+
+    private static String counted(final Matcher blocks) {
+        return Text.count(Long.parseLong(blocks.group(2))) + ' ' + blocks.group(1);
+    }
+
+    /** Versions differ in how they count datanodes that are not in service. */
+    private static void checkTotal(
+            final InventoryFile file,
+            final String label,
+            final Map<String, String> totals,
+            final Collection<Datanode> datanodes,
+            final Findings findings) {
+        final Matcher total = BYTES.matcher(totals.getOrDefault(Findings.key(label), ""));
+        if (total.matches()) {
+            final long stated = Long.parseLong(total.group(1));
+            findings.checkTotal(
+                    file,
+                    label,
+                    Range.around(stated, stated * TOLERANCE),
+                    datanodes.stream()
+                            .map(one ->
+                                    new Range(one.state() == Disk.State.UP ? one.bytes(label) : 0, one.bytes(label)))
+                            .reduce(Range.ZERO, Range::plus));
         }
     }
 
@@ -69,9 +144,11 @@ final class HdfsReader implements SystemReader {
 
         Disk disk() {
             final String host = field("Hostname").isEmpty() ? address().replaceFirst(":\\d+$", "") : field("Hostname");
-            final long capacity = bytes("Configured Capacity") - bytes("Non DFS Used");
-            return new Disk(
-                    address(), Place.ofLocation(host, field("Rack")), "", capacity, bytes("DFS Used"), state(), false);
+            final long used = bytes("DFS Used");
+            final long present = used + bytes("DFS Remaining");
+            final long configured = bytes("Configured Capacity") - bytes("Non DFS Used");
+            final long capacity = present == 0 && isDead ? configured : Math.min(present, Math.max(used, configured));
+            return new Disk(address(), Place.ofLocation(host, field("Rack")), "", capacity, used, state(), false);
         }
 
         private Disk.State state() {
@@ -79,10 +156,14 @@ final class HdfsReader implements SystemReader {
             if (status.equals("decommissioned")) {
                 return Disk.State.OUT;
             }
+            // A live datanode without capacity has lost all its volumes.
+            if ((isDead || bytes("Configured Capacity") == 0) && !status.equals("inmaintenance")) {
+                return Disk.State.DOWN;
+            }
             if (status.contains("maintenance")) {
                 return Disk.State.MAINTENANCE;
             }
-            return isDead ? Disk.State.DOWN : status.contains("progress") ? Disk.State.DRAINING : Disk.State.UP;
+            return status.contains("progress") ? Disk.State.DRAINING : Disk.State.UP;
         }
 
         private String field(final String label) {

@@ -1,10 +1,9 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.common.text.ToolException;
+import java.io.Reader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Finds out which system wrote some files, and makes one inventory of them. */
 public final class Inventories {
@@ -17,24 +16,17 @@ public final class Inventories {
             new SeaweedReader(),
             new CsvReader());
 
-    /** What the same tools print for people, with rounded sizes or none, and the command that prints it for programs. */
-    private static final List<Map.Entry<Pattern, String>> FOR_PEOPLE = List.of(
-            Map.entry(Pattern.compile("(?m)^ *+ID ++(CLASS ++)?WEIGHT "), CephReader.COMMAND),
-            Map.entry(Pattern.compile("(?m)^(Datanode: |Usage Information \\()"), OzoneReader.COMMAND),
-            Map.entry(Pattern.compile("[|\u250A] StoragePool ++[|\u250A] Node "), LinstorReader.COMMAND));
-
     private Inventories() {}
 
     /**
-     * Reads the files of one system, in any order.
+     * Reads the files of one system, in any order. The path {@code -} stands for standard input.
      *
      * @throws ToolException if one cannot be understood, or in more than one way; the message names the option that settles it.
      */
-    public static Inventory read(final List<Path> paths, final Hints hints) {
-        final List<InventoryFile> files =
-                paths.stream().map(InventoryFile::read).toList();
+    public static Inventory read(final List<Path> paths, final Reader standardInput, final Hints hints) {
+        final List<InventoryFile> files = InventoryFile.read(paths, standardInput);
         final SystemReader reader = readerOf(files.getFirst());
-        for (final InventoryFile file : files) {
+        for (final InventoryFile file : files.subList(1, files.size())) {
             final SystemReader other = readerOf(file);
             if (!other.equals(reader)) {
                 throw new ToolException(files.getFirst().name() + " is read as " + reader.system() + ", and "
@@ -47,11 +39,6 @@ public final class Inventories {
     }
 
     private static SystemReader readerOf(final InventoryFile file) {
-        for (final Map.Entry<Pattern, String> form : FOR_PEOPLE) {
-            if (file.json().isEmpty() && form.getKey().matcher(file.text()).find()) {
-                throw file.fault("it is the output for people; save that of '" + form.getValue() + "'");
-            }
-        }
         return READERS.stream()
                 .filter(reader -> reader.knows(file))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.stowage.planner.inventory;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +11,18 @@ import org.jspecify.annotations.Nullable;
  * @param disks      each once, in the order of their nodes' names.
  * @param redundancy null: not known.
  * @param notes      sentences on what was estimated, assumed or left out.
+ * @param warnings   those of the notes that can change a verdict.
+ * @param hasMissingData whether the system reports data that cannot be read.
+ * @param maxAvailBytes Ceph's MAX AVAIL before redundancy, by device class; empty for other systems.
  */
 public record Inventory(
-        String system, List<Disk> disks, @Nullable Redundancy redundancy, List<String> notes) {
+        String system,
+        List<Disk> disks,
+        @Nullable Redundancy redundancy,
+        List<String> notes,
+        List<String> warnings,
+        boolean hasMissingData,
+        Map<String, Long> maxAvailBytes) {
     /** Most disks of an inventory. An engine holds more, so that a plan can add some. */
     public static final int MAX_DISKS = 100_000;
 
@@ -23,6 +33,8 @@ public record Inventory(
     public Inventory {
         disks = List.copyOf(disks);
         notes = List.copyOf(notes);
+        warnings = List.copyOf(warnings);
+        maxAvailBytes = Map.copyOf(maxAvailBytes);
     }
 
     /** Of all disks, whatever their state. */

@@ -1,6 +1,7 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.io.Reader;
@@ -11,12 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,6 +36,18 @@ import tools.jackson.databind.json.JsonMapper;
 record InventoryFile(String name, String text, List<JsonNode> json) {
     private static final int MAX_MIB = 32;
     private static final int MAX_CHARACTERS = MAX_MIB << 20;
+    private static final int MAX_LINES = 1_000_000;
+
+    /** Disks, and the buckets or nodes that hold them. */
+    private static final int MAX_ENTRIES = 3 * Inventory.MAX_DISKS;
+
+    private static final int MAX_JSON_TOKENS = 5_000_000;
+
+    /** No system prints a longer line of text. */
+    private static final int MAX_LINE_LENGTH = 2_000;
+
+    private static final Path STANDARD_INPUT = Path.of("-");
+    private static final Pattern MAIL_QUOTE = Pattern.compile("(?m)^(?:> ?){1,9}+");
     private static final Pattern PACKED = Pattern.compile("(?i).*\\.(xlsx?|ods|numbers|zip|gz)");
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;?]{0,20}[a-zA-Z]|\uFEFF");
 
@@ -40,62 +58,122 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
     /** Old versions of Ceph print these where they divide by zero. */
     private static final Pattern NOT_A_NUMBER = Pattern.compile("(\": ?)-?(?i:nan|inf|infinity)\\b");
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(MAX_JSON_TOKENS)
+                            .build())
+                    .build())
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    static InventoryFile read(final Path path) {
-        final String name = path.toString();
-        final String text = COLOUR.matcher(textOf(path))
+    /** A line of the text, numbered from 1. */
+    record Line(int number, String text) {}
+
+    /** Reads files, or standard input for {@code -}. The size limit is for all of them together. */
+    static List<InventoryFile> read(final List<Path> paths, final Reader standardInput) {
+        final List<InventoryFile> files = new ArrayList<>();
+        int left = MAX_CHARACTERS;
+        for (final Path path : new LinkedHashSet<>(paths)) {
+            final String name = path.equals(STANDARD_INPUT) ? "standard input" : path.toString();
+            final String text = textOf(name, path, standardInput, left);
+            left -= text.length();
+            files.add(of(name, text));
+        }
+        return files;
+    }
+
+    private static InventoryFile of(final String name, final String saved) {
+        final String plain = COLOUR.matcher(saved)
                 .replaceAll("")
                 .replaceAll("\r{1,2}\n|\r", "\n")
                 .replace('\u00A0', ' ');
+        final String text = MAIL_QUOTE.matcher(plain).replaceAll("");
         if (text.isBlank()) {
             throw new ToolException(name + ": it is empty");
         }
         if (text.indexOf(0) >= 0) {
             throw new ToolException(name + ": it is no text; save it as UTF-8");
         }
-        return new InventoryFile(name, text, documents(name, text));
+        final InventoryFile file = new InventoryFile(name, text, documents(name, text));
+        if (file.json.isEmpty() && text.chars().filter(c -> c == '\n').count() > MAX_LINES) {
+            throw file.fault("it has more than " + Text.count(MAX_LINES) + " lines, the most that is read");
+        }
+        return file;
     }
 
-    private static String textOf(final Path path) {
-        if (PACKED.matcher(path.toString()).matches()) {
+    private static String textOf(final String name, final Path path, final Reader standardInput, final int limit) {
+        if (PACKED.matcher(name).matches()) {
             throw new ToolException(
-                    path + ": it is no text; unpack an archive, and save a spreadsheet as CSV in UTF-8");
+                    name + ": it is no text; unpack an archive, and save a spreadsheet as CSV in UTF-8");
         }
-        // Counted as it comes: a pipe has no length.
-        final StringBuilder text = new StringBuilder();
-        final char[] part = new char[1 << 16];
-        try (Reader reader = TextReader.of(Files.newInputStream(path))) {
-            for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
-                if (text.append(part, 0, count).length() > MAX_CHARACTERS) {
-                    throw new ToolException(path + ": it is larger than " + MAX_MIB + " MiB, the most that is read; "
-                            + "save JSON without indentation, or SeaweedFS's list with 'volume.list -v 4'");
-                }
+        try {
+            if (path.equals(STANDARD_INPUT)) {
+                return textOf(name, standardInput, limit);
+            }
+            // UTF-16 has two bytes for a character, and a byte-order mark.
+            if (Files.size(path) > 2L * limit + 2) {
+                throw tooLarge(name, limit);
+            }
+            try (Reader reader = TextReader.of(Files.newInputStream(path))) {
+                return textOf(name, reader, limit);
             }
         } catch (final NoSuchFileException e) {
-            throw new ToolException(path + ": there is no such file", e);
+            throw new ToolException(name + ": there is no such file", e);
         } catch (final AccessDeniedException e) {
-            throw new ToolException(path + ": you may not read it", e);
+            throw new ToolException(name + ": you may not read it", e);
         } catch (final IOException e) {
             throw new ToolException(
-                    path + ": "
+                    name + ": "
                             + (Files.isDirectory(path) ? "it is a directory; name the files in it" : e.getMessage()),
                     e);
         }
-        return text.toString();
+    }
+
+    /** Counts as it reads, because a pipe has no length. */
+    private static String textOf(final String name, final Reader reader, final int limit) throws IOException {
+        final List<String> parts = new ArrayList<>();
+        final char[] part = new char[1 << 16];
+        int length = 0;
+        int filled = 0;
+        for (int count = 0; count >= 0; count = reader.read(part, filled, part.length - filled)) {
+            length += count;
+            filled += count;
+            if (length > limit) {
+                throw tooLarge(name, limit);
+            }
+            if (filled == part.length) {
+                parts.add(new String(part));
+                filled = 0;
+            }
+        }
+        parts.add(new String(part, 0, filled));
+        return String.join("", parts);
+    }
+
+    private static ToolException tooLarge(final String name, final int limit) {
+        return new ToolException(name + ": " + (limit < MAX_CHARACTERS ? "with the files before it, " : "")
+                + "it is larger than " + MAX_MIB + " MiB, the most that is read; "
+                + "save JSON without indentation, or SeaweedFS's list with 'volume.list -v 4'");
     }
 
     private static List<JsonNode> documents(final String name, final String written) {
         final String text = NOT_A_NUMBER.matcher(written).replaceAll("$1null");
         final List<JsonNode> documents = new ArrayList<>();
         final Matcher begin = JSON_BEGIN.matcher(text);
+        long tokens = 0;
         for (int from = 0; from < text.length() && begin.find(from); ) {
             final int start = begin.start();
             try (JsonParser parser = MAPPER.createParser(tail(text, start))) {
                 documents.add(MAPPER.readTree(parser));
                 from = start + (int) Math.max(1, parser.currentLocation().getCharOffset());
+                tokens += parser.currentTokenCount();
+                if (tokens > MAX_JSON_TOKENS) {
+                    throw new StreamConstraintsException("too many tokens");
+                }
+            } catch (final StreamConstraintsException e) {
+                throw new ToolException(
+                        name + ": the JSON is nested too deeply, or has too many or too long values for an inventory",
+                        e);
             } catch (final JacksonException e) {
                 final long line =
                         text.substring(0, start).chars().filter(c -> c == '\n').count()
@@ -120,6 +198,25 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
             return reader.skip(start) == start ? reader : Reader.nullReader();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Its lines, except those that are blank or too long to be a row. */
+    Stream<Line> lines() {
+        final AtomicInteger number = new AtomicInteger();
+        return text.lines()
+                .map(line -> new Line(number.incrementAndGet(), line))
+                .filter(line -> line.text.length() <= MAX_LINE_LENGTH && !line.text.isBlank());
+    }
+
+    Iterable<Line> eachLine() {
+        return () -> lines().iterator();
+    }
+
+    /** Stops a reader before it has collected far more than a plan takes. */
+    void requireFewEntries(final int count) {
+        if (count > MAX_ENTRIES) {
+            throw fault("it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
         }
     }
 

@@ -7,17 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Reads {@code linstor -m storage-pool list}, and the places of {@code linstor -m node list}, in the layouts v0 and v1. */
+/** Reads {@code linstor storage-pool list}, and the places of {@code linstor node list}, as tables or in the JSON layouts v0 and v1. */
 final class LinstorReader implements SystemReader {
     static final String COMMAND = "linstor -m storage-pool list";
 
     private static final long KIB = 1L << 10;
     private static final String AUX = "Aux/";
+    private static final Pattern DISCONNECTED = Pattern.compile("No active connection to satellite '([^'\\n]{1,255})'");
     private static final Pattern RACK = Pattern.compile("(?i).*[/._-]rack");
     private static final Pattern ZONE = Pattern.compile("(?i).*[/._-](zone|site|datacenter|dc|room)");
 
@@ -28,7 +30,7 @@ final class LinstorReader implements SystemReader {
 
     @Override
     public boolean knows(final InventoryFile file) {
-        return entries(file).anyMatch(entry -> isPool(entry) || isNode(entry));
+        return entries(file).anyMatch(entry -> isPool(entry) || isNode(entry)) || LinstorTable.isIn(file);
     }
 
     /** Layout v0 has its lists in an object. */
@@ -51,8 +53,9 @@ final class LinstorReader implements SystemReader {
 
     @Override
     public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
-        final List<JsonNode> entries =
-                files.stream().flatMap(LinstorReader::entries).toList();
+        final List<JsonNode> entries = files.stream()
+                .flatMap(file -> Stream.concat(entries(file), LinstorTable.read(file, findings).stream()))
+                .toList();
         if (entries.stream().noneMatch(LinstorReader::isPool)) {
             throw files.getFirst().fault("it has no sizes; add the output of '" + COMMAND + "'");
         }
@@ -69,11 +72,13 @@ final class LinstorReader implements SystemReader {
         }
         final String rackKey = key(keys, "rack", hints.rackFrom(), RACK, findings);
         final String zoneKey = key(keys, "zone", hints.zoneFrom(), ZONE, findings);
+        final Set<String> disconnected = files.stream()
+                .flatMap(file -> DISCONNECTED.matcher(file.text()).results())
+                .map(warning -> Findings.key(warning.group(1)))
+                .collect(Collectors.toSet());
         final Map<String, String> nodeOfSpace = new HashMap<>();
         for (final JsonNode pool : entries) {
-            if (!isPool(pool)
-                    || Findings.key(Fields.text(pool, "provider_kind", "driver"))
-                            .contains("diskless")) {
+            if (!isPool(pool) || isDiskless(pool)) {
                 continue;
             }
             final String name = Fields.text(pool, "storage_pool_name", "stor_pool_name");
@@ -89,6 +94,12 @@ final class LinstorReader implements SystemReader {
             final JsonNode sizes = pool.has("free_space") ? pool.get("free_space") : pool;
             final long total = Fields.scaled(sizes, KIB, "total_capacity");
             final long free = Fields.scaled(sizes, KIB, "free_capacity");
+            final boolean isDown = total <= 0 || hasError(pool) || disconnected.contains(Findings.key(host));
+            if (!isDown
+                    && (Fields.text(pool, "state").equals("WARNING")
+                            || !pool.path("reports").isEmpty())) {
+                findings.warn("LINSTOR warns about these storage pools, which count as running", name + " on " + host);
+            }
             findings.add(
                     host + '/' + name,
                     new Disk(
@@ -97,9 +108,21 @@ final class LinstorReader implements SystemReader {
                             name,
                             total,
                             free == Disk.UNKNOWN ? Disk.UNKNOWN : Math.max(0, total - free),
-                            state(node),
+                            isDown ? Disk.State.DOWN : state(node),
                             false));
         }
+    }
+
+    static boolean isDiskless(final JsonNode pool) {
+        return Findings.key(Fields.text(pool, "provider_kind", "driver")).contains("diskless");
+    }
+
+    /** The two highest bits of a return code are set for an error. */
+    private static boolean hasError(final JsonNode pool) {
+        return Fields.text(pool, "state").equals("ERROR")
+                || pool.path("reports")
+                        .valueStream()
+                        .anyMatch(report -> report.path("ret_code").asLong(0) >> 62 == -1);
     }
 
     /** Layout v0 has a number for the connection: 2 is online. */

@@ -3,10 +3,11 @@ package io.stowage.planner.inventory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads {@code ozone admin datanode list} and {@code usageinfo} in JSON, and joins them by the ids of datanodes. */
+/** Reads {@code ozone admin datanode list} and {@code usageinfo} as JSON or text, and joins them by the ids of datanodes. */
 final class OzoneReader implements SystemReader {
     static final String COMMAND = "ozone admin datanode list --most-used --all --json";
 
@@ -20,7 +21,7 @@ final class OzoneReader implements SystemReader {
 
     @Override
     public boolean knows(final InventoryFile file) {
-        return file.objects().stream().anyMatch(OzoneReader::isDatanode);
+        return file.objects().stream().anyMatch(OzoneReader::isDatanode) || OzoneText.isIn(file);
     }
 
     private static boolean isDatanode(final JsonNode object) {
@@ -32,9 +33,11 @@ final class OzoneReader implements SystemReader {
         final Map<String, ObjectNode> datanodes = new LinkedHashMap<>();
         boolean hasPlainList = false;
         for (final InventoryFile file : files) {
-            final List<ObjectNode> listed = file.objects().stream()
-                    .filter(OzoneReader::isDatanode)
-                    .map(OzoneReader::flat)
+            final List<ObjectNode> listed = Stream.concat(
+                            file.objects().stream()
+                                    .filter(OzoneReader::isDatanode)
+                                    .map(OzoneReader::flat),
+                            OzoneText.read(file).stream())
                     .toList();
             hasPlainList |= listed.stream().anyMatch(datanode -> capacity(datanode) == Disk.UNKNOWN);
             noteCut(file, listed, findings);
@@ -42,6 +45,9 @@ final class OzoneReader implements SystemReader {
                 datanodes.merge(
                         Fields.text(datanode, "uuidString", "uuid", "id", "hostName"), datanode, (known, again) -> {
                             again.properties().forEach(field -> known.putIfAbsent(field.getKey(), field.getValue()));
+                            if (isDown(again)) {
+                                known.set("healthState", again.get("healthState"));
+                            }
                             return known;
                         });
             }
@@ -51,8 +57,8 @@ final class OzoneReader implements SystemReader {
         }
         findings.note("Ozone lists no single disks: each datanode counts as one");
         if (!hasPlainList) {
-            findings.note("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
-                    + " 'ozone admin datanode list --all --json' to have the others named");
+            findings.warn("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
+                    + " 'ozone admin datanode list --all' to count the others");
         }
         datanodes.forEach((id, datanode) -> add(id, datanode, findings));
     }
@@ -67,34 +73,48 @@ final class OzoneReader implements SystemReader {
     }
 
     private static void noteCut(final InventoryFile file, final List<ObjectNode> listed, final Findings findings) {
-        final boolean isUsage = listed.getFirst().has("ozoneUsed");
+        final boolean isUsage = listed.stream().allMatch(datanode -> datanode.has("ozoneUsed"));
         if (listed.size() == (isUsage ? USAGES_WITHOUT_COUNT : LISTED_WITHOUT_ALL)) {
-            findings.note(file.name() + " has " + listed.size() + " datanodes, which is where Ozone stops without "
+            findings.warn(file.name() + " has " + listed.size() + " datanodes, which is where Ozone stops without "
                     + (isUsage ? "-c 100000" : "--all") + ": some may be missing");
         }
     }
 
     private static void add(final String id, final JsonNode datanode, final Findings findings) {
-        final String host = Fields.text(datanode, "hostName", "ipAddress");
-        final String operation = Fields.text(datanode, "opState", "persistedOpState");
-        final String health = Fields.text(datanode, "healthState");
-        if (capacity(datanode) == Disk.UNKNOWN) {
-            findings.note(
-                    "Left out, because Ozone reports no size", host + " (" + (health + ' ' + operation).strip() + ')');
-            return;
-        }
+        final String host = Fields.text(datanode, "hostName", "ipAddress", "id");
         final long used = Fields.scaled(datanode, 1, "ozoneUsed", "used");
-        if (Fields.scaled(datanode, 1, "totalUsed", "filesystemUsed") > used) {
-            findings.note("What is on the disks beside Ozone's data counts as free", host);
+        final long free = Stream.of("remaining", "ozoneAvailable", "filesystemAvailable")
+                .mapToLong(field -> Fields.scaled(datanode, 1, field))
+                .filter(bytes -> bytes != Disk.UNKNOWN)
+                .min()
+                .orElse(Disk.UNKNOWN);
+        if (free == Disk.UNKNOWN && capacity(datanode) > 0) {
+            findings.warn("Ozone's list has no free space, so other files on the disks count as free; add the output of"
+                    + " 'ozone admin datanode usageinfo -m -c 100000'");
         }
-        final Disk.State state = switch (operation) {
-            case "DECOMMISSIONED" -> Disk.State.OUT;
-            case "ENTERING_MAINTENANCE", "IN_MAINTENANCE" -> Disk.State.MAINTENANCE;
-            case "DECOMMISSIONING" -> Disk.State.DRAINING;
-            default -> health.equals("DEAD") || health.equals("STALE") ? Disk.State.DOWN : Disk.State.UP;
-        };
+        final long healthyVolumes = Fields.scaled(datanode, 1, "healthyVolumeCount");
+        if (healthyVolumes != Disk.UNKNOWN && healthyVolumes < Fields.scaled(datanode, 1, "totalVolumeCount")) {
+            findings.warn("These datanodes have failed volumes, whose data the plan does not count", host);
+        }
         final Place place = Place.ofLocation(host, Fields.text(datanode, "networkLocation"));
-        findings.add(id, new Disk(Disk.ALL_VOLUMES, place, "", capacity(datanode), used, state, false));
+        final long size = findings.usableBytes(host, capacity(datanode), used, free, 0);
+        findings.add(id, new Disk(Disk.ALL_VOLUMES, place, "", size, used, state(datanode), false));
+    }
+
+    /** A datanode is expected to be dead only once it is in maintenance or decommissioned. */
+    private static Disk.State state(final JsonNode datanode) {
+        final boolean isDown = isDown(datanode) || capacity(datanode) == 0;
+        return switch (Fields.text(datanode, "opState", "persistedOpState")) {
+            case "DECOMMISSIONED" -> Disk.State.OUT;
+            case "IN_MAINTENANCE" -> Disk.State.MAINTENANCE;
+            case "ENTERING_MAINTENANCE" -> isDown ? Disk.State.DOWN : Disk.State.MAINTENANCE;
+            case "DECOMMISSIONING" -> isDown ? Disk.State.DOWN : Disk.State.DRAINING;
+            default -> isDown ? Disk.State.DOWN : Disk.State.UP;
+        };
+    }
+
+    private static boolean isDown(final JsonNode datanode) {
+        return List.of("DEAD", "STALE").contains(Fields.text(datanode, "healthState"));
     }
 
     private static long capacity(final JsonNode datanode) {

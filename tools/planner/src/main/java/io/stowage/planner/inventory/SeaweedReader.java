@@ -1,28 +1,30 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.common.text.Text;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code volume.list} of {@code weed shell}. Only the lines of disks count: those above them are sums. */
+/** Reads {@code volume.list} of {@code weed shell}. Only the lines of disks count, or those of servers in versions that list no disks. */
 final class SeaweedReader implements SystemReader {
-    private static final Pattern LIMIT = Pattern.compile("Topology volumeSizeLimit: ?(\\d{1,9}) MB");
+    private static final Pattern LIMIT = Pattern.compile("Topology [^\\n]{0,200}?volumeSizeLimit: ?(\\d{1,9}) MB");
     private static final Pattern PLACE =
-            Pattern.compile("(DataCenter|Rack|DataNode) (.{1,200}?)(?: \\S*\\(volume:.*)?");
-    private static final Pattern DISK =
-            Pattern.compile("Disk (\\S*)\\(volume:-?\\d+/(\\d{1,9})\\b[^)]*\\)(?: id:(\\d+))?.*");
+            Pattern.compile("(DataCenter|Rack|DataNode) (.{1,200}?)(?: \\S*\\(volume:.*|( volume:.*))?");
+    private static final Pattern DISK = Pattern.compile("Disk (\\S*)\\((volume:[^)]*)\\)(?: id:(\\d+))?.*");
+    private static final Pattern SLOTS = Pattern.compile(
+            "volume:(-?\\d{1,20})/(\\d{1,9})\\b(?: active:\\S+)?(?: free:(-?\\d{1,20}))?(?: remote:(\\d{1,9})\\b)?");
+    private static final Pattern TOTAL = Pattern.compile("(?:total size|\\{Size):(\\d{1,18}).*");
+    private static final Pattern SIZE = Pattern.compile("(?i)\\bsize: ?(\\d{1,18})");
+    private static final Pattern READ_ONLY = Pattern.compile("(?i)read_?only: ?true");
     private static final Pattern SUM =
             Pattern.compile("(Disk|DataNode|Rack|DataCenter) .{0,200}?(?:total size|\\{Size):(\\d{1,18}).*");
-    private static final Pattern COPIES = Pattern.compile("(?i)replica_?placement:(\\d{1,3})\\b");
 
     @Override
     public String system() {
@@ -53,99 +55,182 @@ final class SeaweedReader implements SystemReader {
                     place.node() + '/' + disk.name(),
                     isShared ? disk.at(new Place(host, place.rack(), place.zone()), disk.deviceClass()) : disk);
         }
-        if (!listing.copies.isEmpty()) {
-            final Redundancy most = new Redundancy(1, listing.copies.last());
-            findings.redundancy(most);
-            if (listing.copies.size() > 1 && hints.redundancy() == null) {
-                findings.note("Volumes differ in their replication: the highest, " + most
-                        + ", is used; change this with --redundancy");
-            }
-        }
+        listing.copies.report(hints, findings);
     }
 
     private static String host(final String server) {
         return server.replaceFirst(":[\\d.]+$", "");
     }
 
+    /** A disk whose volumes are being read. Its space is counted in slots of one volume each. */
+    private static final class OpenDisk {
+        private final String name;
+        private final Place place;
+        private final String type;
+        private final long maxSlots;
+        private final long localVolumes;
+        private final long freeSlots;
+        private long shardCount;
+        private boolean listsVolumes;
+        private double unwritableBytes;
+
+        OpenDisk(final String name, final Place place, final String type, final Matcher slots) {
+            this.name = name;
+            this.place = place;
+            this.type = type;
+            maxSlots = Long.parseLong(slots.group(2));
+            localVolumes = Math.max(0, signed(slots.group(1)) - (slots.group(4) == null ? 0 : signed(slots.group(4))));
+            freeSlots = slots.group(3) == null ? maxSlots - localVolumes : signed(slots.group(3));
+        }
+
+        /** Some versions print a negative count as unsigned. */
+        private static long signed(final String count) {
+            return new BigInteger(count).intValue();
+        }
+
+        /** Shards are not in the sums. They take the slots that are neither free nor volumes, though some versions count these as free. */
+        double shardSlots() {
+            return shardCount == 0 && listsVolumes
+                    ? 0
+                    : Math.max(maxSlots - localVolumes - freeSlots, (double) shardCount / SeaweedCopies.DATA_SHARDS);
+        }
+
+        /** New data goes into free slots, and into volumes that are neither full nor read-only. */
+        Disk close(final long volumeBytes, final double slotBytes) {
+            final double used = Math.max(0, volumeBytes) + shardSlots() * slotBytes;
+            final double free = Math.max(0, freeSlots) * slotBytes
+                    + Math.max(0, localVolumes * slotBytes - Math.max(0, volumeBytes) - unwritableBytes);
+            return new Disk(
+                    name,
+                    place,
+                    type,
+                    Math.round(Math.min(used + free, Math.max(used, maxSlots * slotBytes))),
+                    Math.round(used + (volumeBytes == Disk.UNKNOWN ? localVolumes * slotBytes : 0)),
+                    Disk.State.UP,
+                    true);
+        }
+    }
+
     /** Where in the tree the reading stands, and what it has found. */
     private static final class Listing {
         private final Findings findings;
         private final List<Disk> disks = new ArrayList<>();
-        private final NavigableSet<Integer> copies = new TreeSet<>();
+        private final SeaweedCopies copies = new SeaweedCopies();
         private final Map<String, String> names = new HashMap<>();
-        private long volumeBytes;
-        private @Nullable Disk open;
+        private boolean hasDiskLines;
+        private double slotBytes;
+        private double statedSlots;
+        private double listedSlots;
+        private double listedBytes;
+        private @Nullable OpenDisk open;
 
         Listing(final Findings findings) {
             this.findings = findings;
         }
 
         void read(final InventoryFile file) {
-            file.text().lines().map(String::strip).forEach(this::read);
-            if (open != null) {
-                throw file.fault("it ends within " + open.title() + "; save the whole output of 'volume.list'");
+            for (final InventoryFile.Line line : file.eachLine()) {
+                read(file, line.text().strip().replaceAll("\\s+", " "));
+                file.requireFewEntries(disks.size());
             }
+            if (open != null) {
+                throw file.fault("it ends within " + open.name + " on " + open.place.node()
+                        + "; save the whole output of 'volume.list'");
+            }
+            checkSlots(file);
         }
 
-        private void read(final String line) {
-            if (line.startsWith("volume ")) {
-                // Each digit counts further copies: in other data centres, racks and servers. None are left unsaid.
-                final Matcher placement = COPIES.matcher(line);
-                copies.add(1
-                        + (placement.find()
-                                ? placement
-                                        .group(1)
-                                        .chars()
-                                        .map(digit -> digit - '0')
-                                        .sum()
-                                : 0));
+        private void checkSlots(final InventoryFile file) {
+            if (statedSlots > 0) {
+                findings.checkTotal(
+                        file,
+                        "the space for volumes",
+                        Range.around(statedSlots * slotBytes, 0),
+                        Range.around(listedSlots * slotBytes, 0));
+            }
+            statedSlots = 0;
+            listedSlots = 0;
+            listedBytes = 0;
+        }
+
+        private void read(final InventoryFile file, final String line) {
+            if (open != null && (line.startsWith("volume ") || line.startsWith("ec volume "))) {
+                readVolume(open, line);
                 return;
             }
             final Matcher limit = LIMIT.matcher(line);
+            final Matcher total = TOTAL.matcher(line);
             final Matcher sum = SUM.matcher(line);
             final Matcher disk = DISK.matcher(line);
             final Matcher place = PLACE.matcher(line);
-            if (line.startsWith("ec volume ")) {
-                findings.note("Erasure-coded shards are not in SeaweedFS's sums: the use is too low by their size");
-            } else if (limit.find()) {
-                volumeBytes = Long.parseLong(limit.group(1)) << 20;
-                findings.note("SeaweedFS reports no disk sizes: they are estimated as the most volumes times "
-                        + Text.bytes(volumeBytes));
+            if (limit.find()) {
+                checkSlots(file);
+                slotBytes = Long.parseLong(limit.group(1)) << 20;
+                statedSlots = SLOTS.matcher(line)
+                        .results()
+                        .mapToDouble(slots -> Long.parseLong(slots.group(2)))
+                        .sum();
+                findings.warn("SeaweedFS reports no disk sizes: they are estimated from its volume slots of "
+                        + Text.bytes(Math.round(slotBytes)) + ", and the disks may be smaller");
+            } else if (total.matches()) {
+                final long stated = Long.parseLong(total.group(1));
+                findings.checkTotal(
+                        file, "total size", Range.around(stated, stated / 1e6), Range.around(listedBytes, 0));
             } else if (sum.matches()) {
-                close(sum.group(1).equals("Disk") ? Long.parseLong(sum.group(2)) : Disk.UNKNOWN);
+                final boolean isOwn = sum.group(1).equals("Disk") || !hasDiskLines;
+                close(isOwn ? Long.parseLong(sum.group(2)) : Disk.UNKNOWN);
             } else if (disk.matches()) {
-                close(Disk.UNKNOWN);
-                open(disk.group(1).isEmpty() ? "hdd" : disk.group(1), disk.group(3), Long.parseLong(disk.group(2)));
+                hasDiskLines = true;
+                open(disk.group(1).isEmpty() ? "hdd" : disk.group(1), disk.group(3), disk.group(2));
             } else if (place.matches()) {
                 close(Disk.UNKNOWN);
                 names.put(place.group(1), place.group(2));
+                if (place.group(1).equals("DataNode") && place.group(3) != null) {
+                    open("hdd", null, place.group(3));
+                }
             }
         }
 
-        private void open(final String type, final @Nullable String id, final long volumes) {
+        private void readVolume(final OpenDisk disk, final String line) {
+            if (line.startsWith("ec ")) {
+                disk.shardCount += copies.addShards(line);
+                return;
+            }
+            copies.addVolume(line, disk.place.node());
+            disk.listsVolumes = true;
+            final Matcher size = SIZE.matcher(line);
+            if (READ_ONLY.matcher(line).find()) {
+                disk.unwritableBytes += Math.max(0, slotBytes - (size.find() ? Long.parseLong(size.group(1)) : 0));
+            }
+        }
+
+        private void open(final String type, final @Nullable String id, final String counts) {
+            close(Disk.UNKNOWN);
             final Place place = new Place(
                     names.getOrDefault("DataNode", ""),
                     names.getOrDefault("Rack", ""),
                     names.getOrDefault("DataCenter", ""));
-            final long capacity = Math.multiplyHigh(volumes, volumeBytes) == 0 && volumes * volumeBytes >= 0
-                    ? volumes * volumeBytes
-                    : Long.MAX_VALUE;
-            open = new Disk(
-                    id == null ? type : type + ' ' + id, place, type, capacity, Disk.UNKNOWN, Disk.State.UP, true);
+            final Matcher slots = SLOTS.matcher(counts);
+            if (slots.find()) {
+                open = new OpenDisk(id == null ? type : type + ' ' + id, place, type, slots);
+                listedSlots += open.maxSlots;
+            }
         }
 
-        private void close(final long usedBytes) {
-            if (open != null) {
-                disks.add(new Disk(
-                        open.name(),
-                        open.place(),
-                        open.deviceClass(),
-                        open.capacityBytes(),
-                        usedBytes,
-                        open.state(),
-                        true));
-                open = null;
+        private void close(final long volumeBytes) {
+            if (open == null) {
+                return;
             }
+            if (open.shardSlots() > 0) {
+                findings.warn("Erasure-coded shards are estimated on the safe side, as filling their volume slots");
+            }
+            if (volumeBytes == Disk.UNKNOWN) {
+                findings.warn(
+                        "Listed without a total size, so their volumes are estimated to be full", open.place.node());
+            }
+            disks.add(open.close(volumeBytes, slotBytes));
+            listedBytes += Math.max(0, volumeBytes);
+            open = null;
         }
     }
 }

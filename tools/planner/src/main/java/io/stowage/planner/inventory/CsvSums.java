@@ -1,0 +1,215 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.ToolException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognises the totals and subtotals of a table, and compares them with the rows that they sum up. */
+final class CsvSums {
+    private static final String TOTAL =
+            "(?:grand |sub[- ]?|sous[- ])?totals?(?: g[e\u00E9]n[e\u00E9]ral)?|sum(?: of)?|summe|gesamt"
+                    + "|(?:gesamt|zwischen|teil)?(?:summe|ergebnis)|insgesamt|somme|suma|totale|totaal|overall";
+    private static final String STATISTIC = "(?:grand )?(?:average|count|max|min)|avg|mean|mittelwert|moyenne|promedio";
+    private static final Pattern TOTAL_WORD = word(TOTAL);
+    private static final Pattern STATISTIC_WORD = word(STATISTIC);
+    private static final Pattern NAME_LIKE = Pattern.compile("(?i)max|min");
+
+    /** Not a count, as in {@code 2 disks}, and not a label. */
+    private static final Pattern DISK_NAME = Pattern.compile("(?iu)(?!(?:" + TOTAL + "|all)\\b)[\\p{L}/].*");
+
+    private static final Pattern PUNCTUATION = Pattern.compile("^[\\s:()\\p{Pd}]++|[\\s:()\\p{Pd}]++$");
+    private static final Pattern LAST_WORD = Pattern.compile("[\\s_-]++\\p{L}++$");
+    private static final List<CsvColumn> NAMES =
+            List.of(CsvColumn.RACK, CsvColumn.ZONE, CsvColumn.CLASS, CsvColumn.DISK);
+
+    /** Rows may be rounded for display, and summed up exactly. */
+    private static final double TOLERANCE = 0.01;
+
+    private final InventoryFile file;
+    private final CsvHeader header;
+    private final CsvFigures figures;
+
+    /** Sums by node, rack, zone and class. */
+    private final Map<String, Sum> byName = new HashMap<>();
+
+    private final Sum all = new Sum();
+    private final Map<CsvRow, Sum> blocks = new HashMap<>();
+    private final List<CsvRow> totals = new ArrayList<>();
+    private Sum block = new Sum();
+
+    private static final class Sum {
+        private double capacityBytes;
+        private double sizeCellBytes;
+        private double usedBytes;
+    }
+
+    CsvSums(final InventoryFile file, final CsvHeader header, final CsvFigures figures) {
+        this.file = file;
+        this.header = header;
+        this.figures = figures;
+    }
+
+    /** A whole word, so that a host may be called {@code total-1}. */
+    private static Pattern word(final String words) {
+        return Pattern.compile("(?iu)(?<![^\\s(])(?:" + words + ")(?![^\\s:)])");
+    }
+
+    /** Whether a row is labelled as a total, an average or the like. */
+    static boolean isLabelled(final CsvHeader header, final CsvRow row) {
+        return isTotal(header, row)
+                || labels(header, row)
+                        .anyMatch(cell -> STATISTIC_WORD.matcher(cell).find()
+                                && !NAME_LIKE.matcher(cell).matches());
+    }
+
+    private static boolean isTotal(final CsvHeader header, final CsvRow row) {
+        return labels(header, row).anyMatch(cell -> TOTAL_WORD.matcher(cell).find());
+    }
+
+    /** The cells that may hold a label. Where a row names its node, a longer text in another cell is a name, as is that of a node with a named disk. */
+    private static Stream<String> labels(final CsvHeader header, final CsvRow row) {
+        final String node = header.cell(row, CsvColumn.NODE);
+        final Stream<String> others = Stream.concat(
+                NAMES.stream().map(column -> header.cell(row, column)),
+                row.cells().stream().filter(cell -> !cell.isEmpty()).limit(1));
+        if (node.isEmpty()) {
+            return others;
+        }
+        final boolean namesDisk =
+                DISK_NAME.matcher(header.cell(row, CsvColumn.DISK)).matches();
+        return Stream.concat(
+                Stream.of(node).filter(cell -> !namesDisk || !cell.contains(" ")),
+                others.filter(cell -> TOTAL_WORD.matcher(cell.replace(":", "")).matches()));
+    }
+
+    /** Subtotals without a known label, as in a pivot table: the row names no disk, and has the size of all named disks of its node. */
+    Set<CsvRow> unlabelled(final List<CsvRow> rows) {
+        final Map<String, List<CsvRow>> named = new HashMap<>();
+        final List<CsvRow> unnamed = new ArrayList<>();
+        String node = "";
+        for (final CsvRow row : rows) {
+            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : header.cell(row, CsvColumn.NODE);
+            if (header.cell(row, CsvColumn.DISK).isEmpty()) {
+                unnamed.add(row);
+            } else {
+                named.computeIfAbsent(Findings.key(node), first -> new ArrayList<>())
+                        .add(row);
+            }
+        }
+        final Map<String, Double> sizes = new HashMap<>();
+        named.forEach((name, own) -> sizes.put(
+                name, own.stream().mapToDouble(row -> read(row, figures::size)).sum()));
+        final Set<CsvRow> found = new HashSet<>();
+        boolean isCertain = false;
+        for (final CsvRow row : unnamed) {
+            final String cell = header.cell(row, CsvColumn.NODE);
+            final String owner = Findings.key(
+                    named.containsKey(Findings.key(cell))
+                            ? cell
+                            : LAST_WORD.matcher(cell).replaceFirst(""));
+            final double size = sizes.getOrDefault(owner, 0.0);
+            if (size > 0 && Math.abs(read(row, figures::size) - size) <= size * TOLERANCE) {
+                found.add(row);
+                // Beside a single disk, an equal row may be a second one.
+                isCertain |= named.getOrDefault(owner, List.of()).size() > 1;
+            }
+        }
+        return isCertain ? found : Set.of();
+    }
+
+    /** Counts a row of disks; rows and totals must come in the order of the file. */
+    void add(final CsvRow row, final Place place, final long capacityBytes, final long usedBytes) {
+        final double sizeCell = Math.max(0, read(row, figures::size));
+        Stream.concat(
+                        Stream.of(all, block),
+                        Stream.of(place.node(), place.rack(), place.zone(), header.cell(row, CsvColumn.CLASS))
+                                .map(Findings::key)
+                                .filter(name -> !name.isEmpty())
+                                .distinct()
+                                .map(name -> byName.computeIfAbsent(name, first -> new Sum())))
+                .forEach(sum -> {
+                    sum.capacityBytes += capacityBytes;
+                    sum.sizeCellBytes += sizeCell;
+                    sum.usedBytes += Math.max(0, usedBytes);
+                });
+    }
+
+    void addTotal(final CsvRow row) {
+        if (isTotal(header, row)) {
+            totals.add(row);
+            blocks.put(row, block);
+            block = new Sum();
+        }
+    }
+
+    void check(final Findings findings) {
+        for (final CsvRow total : totals) {
+            final List<Sum> scopes = scopes(total);
+            check(
+                    total,
+                    header.size(),
+                    read(total, figures::size),
+                    scopes.stream()
+                            .flatMap(sum -> Stream.of(sum.capacityBytes, sum.sizeCellBytes))
+                            .toList(),
+                    findings);
+            // A share of no capacity is 0, which is not checked.
+            check(
+                    total,
+                    CsvColumn.USED,
+                    read(total, row -> figures.amount(row, CsvColumn.USED, 0)),
+                    scopes.stream().map(sum -> sum.usedBytes).toList(),
+                    findings);
+        }
+    }
+
+    /** What a total may sum up, the most likely first. */
+    private List<Sum> scopes(final CsvRow total) {
+        final List<Sum> scopes = new ArrayList<>();
+        labels(header, total)
+                .map(cell -> PUNCTUATION
+                        .matcher(TOTAL_WORD.matcher(cell).replaceAll(""))
+                        .replaceAll(""))
+                .flatMap(name -> Stream.of(name, name.substring(name.lastIndexOf(' ') + 1)))
+                .map(Findings::key)
+                .filter(byName::containsKey)
+                .forEach(name -> scopes.add(byName.get(name)));
+        if (scopes.isEmpty()) {
+            scopes.add(all);
+        }
+        scopes.add(blocks.get(total));
+        return scopes;
+    }
+
+    private void check(
+            final CsvRow total,
+            final CsvColumn column,
+            final double stated,
+            final List<Double> sums,
+            final Findings findings) {
+        final Range range = Range.around(stated, stated * Math.max(TOLERANCE, figures.roundingError(total, column)));
+        if (stated > 0 && sums.stream().noneMatch(sum -> range.overlaps(Range.around(sum, 0)))) {
+            findings.checkTotal(
+                    file,
+                    "total '" + header.heading(column) + "' in line " + total.line(),
+                    range,
+                    Range.around(sums.getFirst(), 0));
+        }
+    }
+
+    /** -1 if the cell has no figure: a total need not fill every column, and the reader refuses other such rows later. */
+    private static double read(final CsvRow row, final ToLongFunction<CsvRow> figure) {
+        try {
+            return figure.applyAsLong(row);
+        } catch (final ToolException noFigure) {
+            return -1;
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.stowage.planner.inventory;
+
+import io.stowage.common.text.Quantity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The tables of {@code linstor storage-pool list} and {@code linstor node list}, converted to the entries of their JSON form. */
+final class LinstorTable {
+    private static final Pattern BAR = Pattern.compile("[|\u250A\u2502\u2506]");
+    private static final Pattern RULE = Pattern.compile("[-=+:|\\s\u2500-\u257F]*+");
+    private static final Pattern TOP_OR_BOTTOM = Pattern.compile("\\s*+[+\u256D\u2570\u250C\u2514].*");
+
+    private LinstorTable() {}
+
+    static boolean isIn(final InventoryFile file) {
+        return file.lines()
+                .filter(line -> line.text().contains("Node"))
+                .map(line -> cells(line.text()))
+                .anyMatch(cells -> isOfPools(cells) || isOfNodes(cells));
+    }
+
+    private static boolean isOfPools(final List<String> headings) {
+        return headings.containsAll(List.of("StoragePool", "Node", "Driver"));
+    }
+
+    private static boolean isOfNodes(final List<String> headings) {
+        return headings.containsAll(List.of("Node", "NodeType", "State"));
+    }
+
+    /** Empty if the line does not start with a bar. */
+    private static List<String> cells(final String line) {
+        final List<String> parts =
+                Stream.of(BAR.split(line, -1)).map(String::strip).toList();
+        return parts.size() < 2 || !parts.getFirst().isEmpty() ? List.of() : parts.subList(1, parts.size() - 1);
+    }
+
+    static List<JsonNode> read(final InventoryFile file, final Findings findings) {
+        final List<ObjectNode> entries = new ArrayList<>();
+        List<String> headings = List.of();
+        boolean isOpen = false;
+        for (final InventoryFile.Line line : file.eachLine()) {
+            final List<String> cells = cells(line.text());
+            if (isOfPools(cells) || isOfNodes(cells)) {
+                headings = cells;
+                isOpen = true;
+            } else if (TOP_OR_BOTTOM.matcher(line.text()).matches()) {
+                // Some copies have a plain rule below the headings as well.
+                if (!line.text().contains("=")) {
+                    isOpen = false;
+                }
+            } else if (isOpen
+                    && BAR.matcher(line.text().strip()).lookingAt()
+                    && !RULE.matcher(line.text()).matches()) {
+                add(entries, row(headings, cells, file, line), file, line);
+                file.requireFewEntries(entries.size());
+            }
+        }
+        if (isOpen) {
+            findings.warn(file.name() + " ends before the bottom line of its table, so rows may be missing");
+        }
+        return List.copyOf(entries);
+    }
+
+    private static Map<String, String> row(
+            final List<String> headings,
+            final List<String> cells,
+            final InventoryFile file,
+            final InventoryFile.Line line) {
+        if (cells.size() != headings.size()) {
+            throw file.fault(
+                    line.number(),
+                    "the row does not match LINSTOR's headings, perhaps because lines were cut off or wrapped; write the output of '"
+                            + LinstorReader.COMMAND + "' to a file with >");
+        }
+        final Map<String, String> row = new HashMap<>();
+        for (int i = 0; i < cells.size(); i++) {
+            row.put(headings.get(i), cells.get(i));
+        }
+        return row;
+    }
+
+    private static void add(
+            final List<ObjectNode> entries,
+            final Map<String, String> row,
+            final InventoryFile file,
+            final InventoryFile.Line line) {
+        final String node = row.getOrDefault("Node", "");
+        final String state = row.getOrDefault("State", "").toUpperCase(Locale.ROOT);
+        final ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        if (node.isEmpty()) {
+            // A cell with several lines continues.
+            if (!entries.isEmpty()) {
+                putProperties(entries.getLast(), row);
+            }
+            return;
+        }
+        entries.add(entry);
+        if (row.containsKey("NodeType")) {
+            entry.put("name", node).put("connection_status", state.startsWith("EVACUAT") ? "ONLINE" : state);
+            entry.putArray("flags").add(state.startsWith("EVACUAT") ? "EVACUATE" : "");
+            putProperties(entry, row);
+            return;
+        }
+        entry.put("node_name", node).put("storage_pool_name", row.get("StoragePool"));
+        entry.put("provider_kind", row.get("Driver")).put("shared_space", row.getOrDefault("SharedName", ""));
+        entry.put("state", state);
+        if (!LinstorReader.isDiskless(entry)) {
+            putKib(entry, "free_capacity", row.getOrDefault("FreeCapacity", ""), file, line);
+            putKib(entry, "total_capacity", row.getOrDefault("TotalCapacity", ""), file, line);
+        }
+    }
+
+    /** From {@code --show-aux-props}, or from the columns of {@code --show-props}. */
+    private static void putProperties(final ObjectNode node, final Map<String, String> row) {
+        final ObjectNode properties = node.withObjectProperty("props");
+        row.forEach((heading, cell) -> {
+            final String[] pair = cell.split("=", 2);
+            if (heading.equals("AuxProps") && pair.length == 2) {
+                properties.put(pair[0].startsWith("Aux/") ? pair[0] : "Aux/" + pair[0], pair[1]);
+            } else if (heading.startsWith("Aux/") && !cell.isEmpty()) {
+                properties.put(heading, cell);
+            }
+        });
+    }
+
+    private static void putKib(
+            final ObjectNode pool,
+            final String field,
+            final String cell,
+            final InventoryFile file,
+            final InventoryFile.Line line) {
+        if (cell.isEmpty() || cell.equals("-")) {
+            return;
+        }
+        try {
+            pool.put(field, Quantity.SIZE.read(cell) >> 10);
+        } catch (final IllegalArgumentException wrong) {
+            throw file.fault(line.number(), "'" + cell + "' cannot be used: " + wrong.getMessage());
+        }
+    }
+}

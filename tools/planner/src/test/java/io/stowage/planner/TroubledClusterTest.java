@@ -1,0 +1,147 @@
+package io.stowage.planner;
+
+import static io.stowage.planner.inventory.Cluster.GIB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.planner.inventory.Cluster;
+import io.stowage.planner.inventory.Inventory;
+import io.stowage.planner.inventory.Pasted;
+import io.stowage.planner.inventory.Report;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Plans for clusters that are degraded, uneven or nearly full. */
+class TroubledClusterTest {
+    private static final WhatIf BALANCE = WhatIf.of("", "", "", "");
+    private static final WhatIf LOSE_N0 = WhatIf.of("", "", "n0", "");
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "SEAWEED.*")
+    void shouldRebuildWhatANodeHeldThatIsDownAndReportsNothing(final Report report) {
+        final WhatIfPage page = ask(report.of(Cluster.of(1, 2_000, 1_700, 1_700, 1_700, 1_700, -1)), BALANCE);
+
+        assertThat(page.forecast().pools().getFirst().moves().rebuiltBytes())
+                .isCloseTo(1_700 * GIB, withinPercentage(0.1));
+        assertThat(verdict(page)).startsWith("It does not fit.").contains("estimated on the safe side");
+        assertThat(text(page.today()))
+                .contains(
+                        "85.0 %",
+                        "an estimated 1.7 TiB must be rebuilt, and does not fit into the 1.2 TiB that is free");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "SEAWEED.*")
+    void shouldCountDeadNodesTowardsALoss(final Report report) {
+        assertThat(verdict(ask(report.of(Cluster.of(1, 2_000, 500, 500, 500, 500, -1, -1)), LOSE_N0)))
+                .startsWith("Data may be lost");
+    }
+
+    @Test
+    void shouldEstimateOneCopyForEachOfAsManyNodesAsCopies() {
+        final WhatIfPage page = ask("node,size,used,state\na,1TiB,50%,up\nn0,1TiB,50%,up\nc,4TiB,,down", LOSE_N0);
+
+        assertThat(page.forecast().pools().getFirst().moves().rebuiltBytes()).isEqualTo(1_024 * GIB);
+        assertThat(verdict(page)).contains("You lose no data");
+    }
+
+    @Test
+    void shouldSayNextToTheVerdictThatNoUsageIsKnown() {
+        assertThat(verdict(ask("node,size\nn0,1TB\nb,1TB\nc,1TB\nd,1TB", LOSE_N0)))
+                .contains("Assumed to be empty");
+    }
+
+    @Test
+    void shouldRepeatWhatHdfsSaysOfItsBlocks() {
+        final String report = Report.HDFS.of(Cluster.of(1, 2_000, 500, 500, 500, 500));
+
+        assertThat(verdict(ask(report, LOSE_N0))).startsWith("It fits").doesNotContain("HDFS");
+        assertThat(verdict(
+                        ask(report.replace("Under replicated blocks: 0", "\tLow redundancy block groups: 7"), LOSE_N0)))
+                .contains("a loss may cost more: 7 low redundancy block groups");
+        assertThat(verdict(ask(report.replace("Missing blocks: 0", "Missing blocks: 12"), LOSE_N0)))
+                .startsWith("Data may be lost")
+                .contains("12 missing blocks");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.MATCH_ANY,
+            names = {"CEPH.*", "HDFS.*", "OZONE.*"})
+    void shouldNotUseMoreFreeSpaceThanAReportStates(final Report report) {
+        final Cluster cluster = Cluster.of(1, 1_000, 700, 700, 700, 700, 700);
+        final WhatIf drain = WhatIf.of("", "n0", "", "");
+
+        assertThat(verdict(ask(report.of(cluster), drain))).startsWith("It fits");
+        final WhatIfPage page = ask(report.of(cluster.withFree(150)), drain);
+        assertThat(verdict(page)).startsWith("It does not fit");
+        assertThat(page.today().today().getFirst().room().newBytes()).isLessThan(5 * 150 * GIB);
+    }
+
+    @Test
+    void shouldCountSeaweedsShardsAndReadOnlyVolumes() {
+        final String server = """
+                DataNode %s hdd(volume:2/4 active:0 free:0 remote:0)
+                Disk hdd(volume:2/4 active:0 free:0 remote:0)
+                volume id:1 size:10737418240 replica_placement:1
+                volume id:2 size:1073741824 read_only:true replica_placement:1
+                ec volume id:3 collection: shards:[%s]
+                Disk hdd total size:11811160064 file_count:9
+                """;
+        final String half = "Topology volumeSizeLimit:10240 MB\n"
+                + server.replace("%s hdd", "a hdd").replace("%s", "0 1 2 3 4 5 6");
+        final WhatIfPage page = ask(
+                half + server.replace("%s hdd", "b hdd").replace("%s", "7 8 9 10 11 12 13"),
+                WhatIf.of("", "", "", "1GiB/day"));
+
+        assertThat(page.forecast().pools().getFirst().days()).isZero();
+        assertThat(text(page.today())).contains("62 GiB of 62 GiB, 100.0 %").doesNotContain("lack replicas");
+        assertThat(String.join(" ", Pasted.read(half).warnings()))
+                .contains("a loss may cost more: 1, 2.", "too few shards to be read: 3.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = "CEPH.*")
+    void shouldShowCephsMaxAvailBesideWhatFitsAfterBalancing(final Report report) {
+        final WhatIfPage page = ask(report.of(Cluster.of(2, 1_000, 800, 100, 800, 100, 800, 100)), BALANCE);
+
+        // (95 % - 80 %) x 6,000 GiB / 3 replicas
+        final JsonNode today = new JsonMapper().valueToTree(page.today().json()).at("/today/0");
+        assertThat(today.get("cephMaxAvailBytes").longValue()).isCloseTo(300 * GIB, withinPercentage(0.5));
+        assertThat(text(page.today()))
+                .containsPattern("MAX AVAIL about 30\\d GiB .* fit only once the OSDs are balanced");
+        assertThat(text(page)).contains("MAX AVAIL about 30");
+    }
+
+    @Test
+    void shouldAskForAFurtherHostWhereEachHoldsOneCopy() {
+        assertThat(text(ask(Report.CEPH_JSON.of(Cluster.of(1, 1_000, 120, 110, 100)), BALANCE)
+                        .today()))
+                .contains("can be rebuilt only on a further host")
+                .doesNotContain("more capacity");
+        assertThat(text(ask(Report.CEPH_JSON.of(Cluster.of(2, 1_000, 700, 700, 700, 700, 700, 700)), BALANCE)
+                        .today()))
+                .contains("a lost OSD is rebuilt on its own host, and a lost host only on a further host");
+    }
+
+    private static WhatIfPage ask(final String text, final WhatIf question) {
+        final Inventory inventory = Pasted.read(text);
+        try (Sandbox sandbox = InventoryLoader.load(inventory)) {
+            return (WhatIfPage) question.page(sandbox, Understood.of(inventory, sandbox), Instant.EPOCH);
+        }
+    }
+
+    private static String verdict(final WhatIfPage page) {
+        return text(page).split(" What if you", 2)[0];
+    }
+
+    private static String text(final Page page) {
+        return page.text(new Look(false, 120)).replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,18 @@
+package io.stowage.planner.inventory;
+
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads text as {@code plan --of -} does. */
+public final class Pasted {
+    private Pasted() {}
+
+    public static Inventory read(final String text) {
+        return read(text, new Hints());
+    }
+
+    public static Inventory read(final String text, final Hints hints) {
+        return Inventories.read(List.of(Path.of("-")), new StringReader(text), hints);
+    }
+}
