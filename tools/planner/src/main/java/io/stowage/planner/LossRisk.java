@@ -83,7 +83,7 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final List<NodeRow> all = places(holding, fleet, nodesApart);
         final Verdict verdict;
         if (average > mostSpare * TOLERANCE || lostBytes == total) {
-            verdict = Verdict.CERTAIN;
+            verdict = understood.isAllGuessed(pool) ? Verdict.POSSIBLE : Verdict.CERTAIN;
         } else if (understood.hasMissingData() || (known != null && all.size() < widest)) {
             // Data is missing already, or there are too few nodes to keep the segments of an extent apart.
             verdict = Verdict.POSSIBLE;

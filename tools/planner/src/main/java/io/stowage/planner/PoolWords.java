@@ -82,7 +82,7 @@ final class PoolWords {
                 + (lost > free
                         ? "does not fit into the " + Text.bytes(free) + " that is free"
                         : Text.bytes(free) + " is free")
-                + "; --balance shows the outcome and the risk of data loss";
+                + ". The figures below are before that rebuild; --balance shows the outcome and the risk of data loss";
     }
 
     /** Ceph's own figure for new data, beside the plan's; empty for other systems. */

@@ -59,12 +59,12 @@ public record Understood(
                             ? "; with so much of it, the fill after a change is only rough."
                             : "."));
         }
-        notes.add("Room is counted by Stowage's limits, not by "
+        notes.add("Free space is counted by Stowage's limits, not by "
                 + (inventory.system().equals("Ceph") ? "your full ratios" : "your system's")
                 + ": new data fills each " + words.disk() + " to " + limit(sandbox, ConfigKey.HEADROOM_NEW_PPM)
                 + " at most and a rebuild to " + limit(sandbox, ConfigKey.HEADROOM_PROTECT_PPM)
                 + ", and new data leaves space to rebuild the largest " + words.disk()
-                + " where it can be rebuilt. Room counts in pieces of "
+                + " where it can be rebuilt. It counts in pieces of "
                 + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so a smaller gap is none.");
         return new Understood(
                 inventory.system(),
@@ -150,6 +150,15 @@ public record Understood(
             }
         }
         return metadata == 0 ? 1 : (double) data / (data + metadata);
+    }
+
+    /** Whether all disks of a pool are down with an estimated usage, so that it may have held nothing. */
+    boolean isAllGuessed(final String pool) {
+        return !disks.isEmpty()
+                && disks.stream()
+                        .filter(disk -> disk.state() != Disk.State.OUT
+                                && InventoryLoader.pool(disk).equals(pool))
+                        .allMatch(disk -> disk.state() == Disk.State.DOWN && disk.isEstimated());
     }
 
     boolean isEstimated() {

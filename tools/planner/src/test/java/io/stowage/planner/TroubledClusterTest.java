@@ -52,6 +52,16 @@ class TroubledClusterTest {
     }
 
     @Test
+    void shouldNotBeCertainOfALossThatItOnlyEstimated() {
+        final String running = "node,size,used,class,state\na,1TiB,9%,hdd,up\nb,1TiB,9%,hdd,up\nc,1TiB,9%,hdd,up\n";
+
+        assertThat(verdict(ask(running + "d,1TiB,,,down", BALANCE)))
+                .startsWith("It fits")
+                .contains("counted as hdd");
+        assertThat(verdict(ask(running + "d,1TiB,,ssd,down", BALANCE))).startsWith("Data may be lost in pool ssd");
+    }
+
+    @Test
     void shouldSayNextToTheVerdictThatNoUsageIsKnown() {
         assertThat(verdict(ask("node,size\nn0,1TB\nb,1TB\nc,1TB\nd,1TB", LOSE_N0)))
                 .contains("Assumed to be empty");

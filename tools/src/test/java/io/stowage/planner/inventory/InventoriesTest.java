@@ -95,7 +95,7 @@ class InventoriesTest {
         assertThat(read("--rack-from none --zone-from rack", example("ceph-osd-tree.json"))
                         .nodes())
                 .contains(new Place("host-11", "", "sata"));
-        assertRefused("ceph osd tree -f json", "", sizes);
+        assertRefused("the output of 'ceph osd tree'", "", sizes);
         assertRefused("one cluster", "", example("ceph-osd-tree.json"), example("ceph-osd-df-tree.json"));
     }
 
@@ -138,7 +138,6 @@ class InventoriesTest {
                 Configured Capacity: 1000 (1 KB)
                 DFS Used: 300 (300 B)
                 Non DFS Used: 100 (100 B)
-                DFS Remaining: 600 (600 B)
                 """;
 
         assertThat(read(

@@ -138,7 +138,9 @@ record CephRow(int id, Map<String, String> cells, int indent) {
             return item.put("name", text(NAME)).put("type", text(TYPE));
         }
         item.put("name", "osd." + id).put("type", "osd").put("crush_weight", number("WEIGHT"));
-        item.put("reweight", Math.max(0, number("REWEIGHT")));
+        if (number("REWEIGHT") >= 0) {
+            item.put("reweight", number("REWEIGHT"));
+        }
         if (cells.containsKey("CLASS")) {
             item.put("device_class", text("CLASS"));
         }

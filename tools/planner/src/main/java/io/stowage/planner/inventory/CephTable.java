@@ -16,6 +16,10 @@ final class CephTable {
     private static final Pattern HEADINGS = Pattern.compile("(?i)[\\s#`]*+ID\\s++(CLASS\\s++)?WEIGHT\\s.*");
     private static final Pattern ROW = Pattern.compile("\\s*+-?\\d{1,9}\\s++(\\S++\\s++)?\\d[\\d.e-]*+(\\s.*)?");
     private static final Pattern OSD_ROW = Pattern.compile("\\s*+(\\d{1,9})\\s.*\\sosd\\.\\1(\\s.*)?");
+
+    /** What distinguishes a damaged row from the output of another command. */
+    private static final Pattern ROW_SIGN = Pattern.compile("^\\s*+-|\\d\\.\\d{5}|osd\\.");
+
     private static final Pattern PROMPT = Pattern.compile("\\s*+(\\S++ ){0,3}\\S*[$#]( .*)?");
 
     /** A child is indented by four columns or more; IDs that are aligned left shift a row by up to two. */
@@ -78,6 +82,9 @@ final class CephTable {
             return;
         }
         final CephRow row = CephRow.of(table.headings, text);
+        if (row == null && !ROW_SIGN.matcher(text).find()) {
+            return;
+        }
         if (row == null) {
             throw file.fault(
                     number,

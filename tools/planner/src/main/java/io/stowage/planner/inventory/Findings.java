@@ -5,6 +5,7 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.text.Normalizer;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -204,7 +206,8 @@ final class Findings {
                 .sorted(Comparator.comparing((Disk disk) -> disk.place().node(), NaturalOrder::compare)
                         .thenComparing(Disk::name, NaturalOrder::compare))
                 .toList();
-        final List<Disk> all = Estimates.complete(listed, known == null ? Redundancy.USUAL : known, hints, this);
+        final List<Disk> all =
+                Estimates.complete(withClasses(listed), known == null ? Redundancy.USUAL : known, hints, this);
         capacityBytes = 0;
         all.forEach(this::count);
         all.forEach(this::noteState);
@@ -224,6 +227,26 @@ final class Findings {
                 sentences(warnings::contains),
                 hasMissingData,
                 maxAvailBytes);
+    }
+
+    /** A disk that is down may have lost its class as well, and would otherwise be a pool of its own. */
+    private List<Disk> withClasses(final List<Disk> all) {
+        final Map<String, Long> running = all.stream()
+                .filter(disk -> disk.state() == Disk.State.UP)
+                .collect(Collectors.groupingBy(Disk::deviceClass, TreeMap::new, Collectors.counting()));
+        if (running.isEmpty() || running.containsKey("")) {
+            return all;
+        }
+        final String usual = Collections.max(running.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
+        final Predicate<Disk> lacksClass =
+                disk -> disk.state() == Disk.State.DOWN && disk.deviceClass().isEmpty();
+        all.stream()
+                .filter(lacksClass)
+                .forEach(disk -> warn("Down with no class, and counted as " + usual, disk.title()));
+        return all.stream()
+                .map(disk -> lacksClass.test(disk) ? disk.at(disk.place(), usual) : disk)
+                .toList();
     }
 
     private List<String> sentences(final Predicate<String> wanted) {

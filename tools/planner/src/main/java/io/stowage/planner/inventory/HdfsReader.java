@@ -49,6 +49,9 @@ final class HdfsReader implements SystemReader {
             final Map<String, Datanode> datanodes = new LinkedHashMap<>();
             for (final Datanode datanode : datanodes(file, totals, findings)) {
                 findings.add(datanode.address(), datanode.disk());
+                if (!datanode.has("DFS Remaining")) {
+                    findings.warn("Listed with no DFS Remaining, so they may have less free space", datanode.address());
+                }
                 datanodes.putIfAbsent(datanode.address(), datanode);
             }
             for (final String label : List.of("Configured Capacity", "DFS Used", "DFS Remaining")) {
@@ -124,7 +127,7 @@ final class HdfsReader implements SystemReader {
             final Collection<Datanode> datanodes,
             final Findings findings) {
         final Matcher total = BYTES.matcher(totals.getOrDefault(Findings.key(label), ""));
-        if (total.matches()) {
+        if (total.matches() && datanodes.stream().allMatch(one -> one.has(label))) {
             final long stated = Long.parseLong(total.group(1));
             findings.checkTotal(
                     file,
@@ -145,8 +148,8 @@ final class HdfsReader implements SystemReader {
         Disk disk() {
             final String host = field("Hostname").isEmpty() ? address().replaceFirst(":\\d+$", "") : field("Hostname");
             final long used = bytes("DFS Used");
-            final long present = used + bytes("DFS Remaining");
             final long configured = bytes("Configured Capacity") - bytes("Non DFS Used");
+            final long present = has("DFS Remaining") ? used + bytes("DFS Remaining") : configured;
             final long capacity = present == 0 && isDead ? configured : Math.min(present, Math.max(used, configured));
             return new Disk(address(), Place.ofLocation(host, field("Rack")), "", capacity, used, state(), false);
         }
@@ -164,6 +167,10 @@ final class HdfsReader implements SystemReader {
                 return Disk.State.MAINTENANCE;
             }
             return status.contains("progress") ? Disk.State.DRAINING : Disk.State.UP;
+        }
+
+        boolean has(final String label) {
+            return !field(label).isEmpty();
         }
 
         private String field(final String label) {

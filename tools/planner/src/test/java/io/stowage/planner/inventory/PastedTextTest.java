@@ -64,6 +64,7 @@ class PastedTextTest {
                         1\t0\t\t\t\tosd.1\tDNE
                         -4\t1\t\thost two
                         2\t1\t\t\tosd.2\tdown\t1
+                        3 pools, 20 objects
                         """).disks())
                 .map(disk -> disk.title() + ' ' + disk.place().rack() + ' ' + disk.state())
                 .containsExactly("osd.0 on one a UP", "osd.2 on two  DOWN");
