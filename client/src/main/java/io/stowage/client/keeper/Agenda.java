@@ -39,6 +39,13 @@ final class Agenda<T> {
         return thing;
     }
 
+    void remove(final T thing) {
+        final Entry<T> known = entries.remove(thing);
+        if (known != null) {
+            byTime.remove(known);
+        }
+    }
+
     Set<T> things() {
         return entries.keySet();
     }

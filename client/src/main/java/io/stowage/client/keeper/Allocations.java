@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,28 +27,41 @@ final class Allocations {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** A report frees what thin extents do not use; more often than this it is only a load. */
-    private static final long REPORT_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** For so long a refusal is not believed that may pass, though the server cannot tell. */
     private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final class Wish {
         final long id;
-        final ExtentKind kind;
+        final ExtentPolicy policy;
         final CompletableFuture<Extent> result = new CompletableFuture<>();
 
         @Nullable
         Long doubtedSinceNs;
 
-        Wish(final long id, final ExtentKind kind) {
+        /** Whether the PERFORMANCE tier has just refused it, so that CAPACITY has its turn. */
+        boolean isFallingBack;
+
+        /** Whether waiting would help in the PERFORMANCE tier. */
+        boolean mayWaitForFirst;
+
+        Wish(final long id, final ExtentPolicy policy) {
             this.id = id;
-            this.kind = kind;
+            this.policy = policy;
+        }
+
+        ExtentKind kind() {
+            return Objects.requireNonNull(
+                    isFallingBack || policy.performance() == null ? policy.capacity() : policy.performance());
+        }
+
+        boolean mayFallBack() {
+            return !isFallingBack && policy.performance() != null && policy.capacity() != null;
         }
     }
 
     private final Books books;
     private final ChunkMap chunks;
+    private final ReportRequests reports;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, Wish> wishes = new HashMap<>();
     private final Agenda<Wish> due = new Agenda<>();
@@ -57,24 +71,23 @@ final class Allocations {
     private final List<Runnable> answers = new ArrayList<>();
 
     private @Nullable StowageException stopped;
-    private boolean isReportWanted;
-    private @Nullable Long reportedAtNs;
     private long nowNs;
 
     /** When a reply was last found lost. */
     private @Nullable Long lostAtNs;
 
-    Allocations(final Books books, final ChunkMap chunks) {
-        this.books = books;
-        this.chunks = chunks;
+    Allocations(final Parts parts) {
+        books = parts.books();
+        chunks = parts.chunks();
+        reports = parts.reports();
     }
 
-    CompletableFuture<Extent> allocate(final long id, final ExtentKind kind, final long timeNs) {
+    CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long timeNs) {
         final Wish known = wishes.get(id);
         if (known != null && !known.result.isDone()) {
             return known.result;
         }
-        final Wish wish = new Wish(id, kind);
+        final Wish wish = new Wish(id, policy);
         if (stopped == null) {
             wishes.put(id, wish);
             due.add(wish, timeNs);
@@ -101,11 +114,6 @@ final class Allocations {
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         int work = answer();
-        if (isReportWanted && (reportedAtNs == null || nowNs - reportedAtNs >= REPORT_PAUSE_NS)) {
-            isReportWanted = false;
-            reportedAtNs = nowNs;
-            protocol.reportSpace();
-        }
         for (Wish wish; (wish = due.next(nowNs)) != null; work++) {
             final Extent extent = books.extent(wish.id);
             if (wish.result.isDone()) {
@@ -140,17 +148,25 @@ final class Allocations {
         }
     }
 
-    private boolean ask(final ExtentProtocol protocol, final Wish wish) {
-        final ExtentKind kind = wish.kind;
+    /** Starts a request for one extent. */
+    static ReserveRequest describe(final ReserveRequest request, final ExtentKind kind, final Purpose purpose) {
         request.clear()
-                .item(kind.spaceClass(), Purpose.NEW, 1)
+                .item(kind.spaceClass(), purpose, 1)
                 .segmentBytes(kind.segmentBytes())
                 .pool(kind.pool());
-        if (kind.dataShards() == 0) {
-            request.replicas(kind.segments());
-        } else {
-            request.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
+        return kind.dataShards() == 0
+                ? request.replicas(kind.segments())
+                : request.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
+    }
+
+    private boolean ask(final ExtentProtocol protocol, final Wish wish) {
+        if (!chunks.isKnown() && (wish.policy.attachedNode() != 0 || wish.policy.preferredZone() != 0)) {
+            return false;
         }
+        final ExtentPolicy policy = chunks.withKnownLocations(wish.policy);
+        describe(request, wish.kind(), Purpose.NEW)
+                .preferZone(policy.preferredZone())
+                .localNode(wish.kind().dataShards() == 0 ? policy.attachedNode() : 0);
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
             asked.put(correlationId, wish);
@@ -168,15 +184,24 @@ final class Allocations {
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
             final boolean waits = isWorthWaiting(wish, item);
-            isReportWanted |= waits;
-            refuse(wish, waits, item.result(), item.reason(), 0, 0);
+            if (waits) {
+                // It frees what thin extents do not use.
+                reports.want();
+            }
+            if (wish.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
+                wish.isFallingBack = true;
+                wish.mayWaitForFirst = waits;
+                askAgain(wish, 0);
+            } else {
+                refuse(wish, waits || (wish.isFallingBack && wish.mayWaitForFirst), item.result(), item.reason(), 0, 0);
+            }
             return ReserveAction.ABANDON;
         }
         final List<Segment> segments = item.locations().getFirst().stream()
                 .map(chunk -> new Segment(chunk, false))
                 .toList();
         try {
-            books.add(new Extent(wish.id, wish.kind, 0, segments), version);
+            books.add(new Extent(wish.id, wish.kind(), 0, segments), version);
         } catch (final IOException notSaved) {
             fail(wish, notSaved);
             return ReserveAction.ABANDON;
@@ -195,7 +220,7 @@ final class Allocations {
         if (lacksSpace && lostAtNs != null && nowNs - lostAtNs < DOUBT_NS) {
             return true;
         }
-        final boolean isThin = SpaceClass.provision(wish.kind.spaceClass()) == Provision.THIN;
+        final boolean isThin = SpaceClass.provision(wish.kind().spaceClass()) == Provision.THIN;
         if (isTold || !(item.waitingHelps() || (lacksSpace && isThin))) {
             return false;
         }
@@ -226,7 +251,7 @@ final class Allocations {
         }
     }
 
-    private static boolean isPassing(final ResultCode result) {
+    static boolean isPassing(final ResultCode result) {
         return switch (result) {
             case BUSY, NOT_READY, NOT_LEADER, STALE_VERSION, UNKNOWN_EM -> true;
             default -> false;
@@ -241,6 +266,7 @@ final class Allocations {
             final long expected,
             final long found) {
         if (waitingHelps) {
+            wish.isFallingBack = false;
             askAgain(wish, PAUSE_NS);
         } else {
             fail(wish, new StowageException(ResultText.of(result, reason, expected, found), result, reason));

@@ -4,10 +4,10 @@ import io.stowage.client.space.ExtentIndex;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
-import io.stowage.client.space.SpaceClass;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +25,14 @@ final class Books {
     private final ExtentIndex extentIndex = new ExtentIndex();
     private final long[] extentsByWidth = new long[Long.SIZE];
     private final Map<Integer, Long> staleByChunk = new HashMap<>();
+    private LongConsumer listener = _ -> {};
 
     Books(final ExtentTable table) {
         this.table = table;
         for (final Extent extent : table.extents()) {
             count(extent, 1);
+            // Before the first census, which would take an extent in its preferred zone for poorly spread.
+            extentIndex.attach(extent.id(), 0, table.policy(extent).preferredZone(), false);
             for (final Segment segment : extent.segments()) {
                 ledger.preload(
                         segment.chunk(),
@@ -40,6 +43,11 @@ final class Books {
                         0);
             }
         }
+    }
+
+    /** Sets who gets the id of each extent that is added, changed or removed. */
+    void listen(final LongConsumer changes) {
+        listener = changes;
     }
 
     ExtentTable table() {
@@ -101,9 +109,36 @@ final class Books {
         versions.merge(extent.id(), reposition.version(), Math::max);
     }
 
+    /**
+     * An extent gets another kind.
+     *
+     * @param version under which the ledger has counted the new segments; 0 if the old ones have only become thin.
+     */
+    void convert(final ExtentProtocol protocol, final Extent before, final Extent after, final long version)
+            throws IOException {
+        change(before, after);
+        final ExtentKind kind = before.kind();
+        for (final Segment segment : before.segments()) {
+            if (version == 0) {
+                protocol.makeThin(version(before), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+            } else {
+                drop(protocol, before, segment);
+            }
+        }
+        if (version != 0) {
+            versions.merge(before.id(), version, Math::max);
+        }
+    }
+
+    /** Whether a report is known to cover all segments of an extent. */
+    boolean isReported(final long id) {
+        return !versions.containsKey(id);
+    }
+
     void remove(final ExtentProtocol protocol, final Extent extent) throws IOException {
         table.remove(extent.id());
         count(extent, -1);
+        extentIndex.remove(extent.id());
         extent.segments().forEach(segment -> drop(protocol, extent, segment));
         versions.remove(extent.id());
     }
@@ -120,17 +155,19 @@ final class Books {
 
     private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
-        protocol.removeSegments(
-                versions.getOrDefault(extent.id(), 0L), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+        protocol.removeSegments(version(extent), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+    }
+
+    private long version(final Extent extent) {
+        return versions.getOrDefault(extent.id(), 0L);
     }
 
     private void count(final Extent extent, final long sign) {
         extentsByWidth[extent.kind().segments()] += sign;
         if (sign > 0) {
             addToIndex(extent);
-        } else {
-            extentIndex.remove(extent.id());
         }
+        listener.accept(extent.id());
         for (final Segment segment : extent.segments()) {
             if (segment.isStale()) {
                 staleByChunk.merge(segment.chunk(), sign, (had, more) -> had + more == 0 ? null : had + more);
@@ -145,11 +182,6 @@ final class Books {
             chunks[i] = extent.segments().get(i).chunk();
             stale |= extent.segments().get(i).isStale() ? 1L << i : 0;
         }
-        extentIndex.put(
-                extent.id(),
-                SpaceClass.tier(extent.kind().spaceClass()),
-                extent.kind().needed(),
-                chunks,
-                stale);
+        extentIndex.put(extent.id(), extent.kind().tier(), extent.kind().needed(), chunks, stale);
     }
 }

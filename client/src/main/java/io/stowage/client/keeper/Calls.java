@@ -36,6 +36,11 @@ final class Calls {
                 }));
     }
 
+    /** Runs the application's code in the keeper's poll rather than the protocol's, because it may call the keeper. */
+    void defer(final Runnable call) {
+        ended.add(call);
+    }
+
     void tell(final String what, final Throwable failure) {
         final Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

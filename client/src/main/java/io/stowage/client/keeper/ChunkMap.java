@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
@@ -20,6 +21,9 @@ final class ChunkMap implements ChunkListing.Listener {
     /** A daemon that restarts before it counts as silent changes nothing else. */
     private final Long2LongHashMap incarnations = new Long2LongHashMap(-1);
 
+    private final Int2ObjectHashMap<Location> locations = new Int2ObjectHashMap<>();
+    private final Int2IntCounterMap chunksByNode = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
     private final Set<Integer> changed = new LinkedHashSet<>();
     private @Nullable ChunkListing listing;
     private boolean isKnown;
@@ -32,6 +36,36 @@ final class ChunkMap implements ChunkListing.Listener {
     @Nullable
     Chunk get(final int id) {
         return chunks.get(id);
+    }
+
+    @Nullable
+    Location location(final int id) {
+        return locations.get(id);
+    }
+
+    boolean isOn(final int id, final int node) {
+        final Location location = locations.get(id);
+        return location != null && location.node() == node;
+    }
+
+    /** 0 if none of its chunks is known. */
+    int poolOf(final Extent extent) {
+        for (final Segment segment : extent.segments()) {
+            final Location location = locations.get(segment.chunk());
+            if (location != null) {
+                return location.pool();
+            }
+        }
+        return 0;
+    }
+
+    /** Leaves out a node or zone that has no chunk: the server would refuse an unknown one, and a preference must not hold up a rebuild. */
+    ExtentPolicy withKnownLocations(final ExtentPolicy policy) {
+        final int node = chunksByNode.containsKey(policy.attachedNode()) ? policy.attachedNode() : 0;
+        final int zone = chunksByZone.containsKey(policy.preferredZone()) ? policy.preferredZone() : 0;
+        return node == policy.attachedNode() && zone == policy.preferredZone()
+                ? policy
+                : policy.attachedTo(node).preferZone(zone);
     }
 
     Collection<Chunk> all() {
@@ -91,6 +125,8 @@ final class ChunkMap implements ChunkListing.Listener {
     public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
         final int id = (int) row.chunk();
         final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
+        count(locations.put(id, new Location((int) row.node(), zone(row), (int) row.pool())), -1);
+        count(locations.get(id), 1);
         put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
         if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
             changed.add(id);
@@ -102,6 +138,7 @@ final class ChunkMap implements ChunkListing.Listener {
         for (final Chunk chunk : all()) {
             if (!ids.contains(chunk.id())) {
                 chunks.remove(chunk.id());
+                count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
                 changed.add(chunk.id());
             }
@@ -116,6 +153,17 @@ final class ChunkMap implements ChunkListing.Listener {
             onTopology();
         } else {
             put(new Chunk(known.id(), known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
+        }
+    }
+
+    private static int zone(final ChunksReplyDecoder.RowsDecoder row) {
+        return row.zone() == ChunksReplyDecoder.RowsDecoder.zoneNullValue() ? 0 : (int) row.zone();
+    }
+
+    private void count(final @Nullable Location location, final int sign) {
+        if (location != null) {
+            chunksByNode.addAndGet(location.node(), sign);
+            chunksByZone.addAndGet(location.zone(), sign);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Compares what stands on each disk with the table: at the start, when a chunk comes back or is in doubt, and regularly. It costs one listing a chunk, and reads no data.
  *
- * <p>Table and disk change while a listing is under way. So a segment counts as missing only if it was current both before and after, and is judged by the
+ * <p>Table and disk change while a listing is under way. So a segment counts as missing only if it was current in the same tier both before and after, and is judged by the
  * generation of before.
  */
 final class Comparisons {
@@ -27,7 +27,7 @@ final class Comparisons {
 
     private final Books books;
     private final ChunkMap chunks;
-    private final Disks disks;
+    private final DiskAccess disks;
     private final Calls calls;
     private final Leftovers leftovers;
     private final Repairs repairs;
@@ -43,21 +43,14 @@ final class Comparisons {
     private final Map<Integer, Long> unknownByChunk = new HashMap<>();
     private long nowNs;
 
-    Comparisons(
-            final Books books,
-            final ChunkMap chunks,
-            final Disks disks,
-            final Calls calls,
-            final Leftovers leftovers,
-            final Repairs repairs,
-            final long intervalNs) {
-        this.books = books;
-        this.chunks = chunks;
-        this.disks = disks;
-        this.calls = calls;
-        this.leftovers = leftovers;
+    Comparisons(final Parts parts, final Repairs repairs) {
         this.repairs = repairs;
-        this.intervalNs = intervalNs;
+        books = parts.books();
+        chunks = parts.chunks();
+        disks = parts.disks();
+        calls = parts.calls();
+        leftovers = parts.leftovers();
+        intervalNs = parts.settings().compareIntervalNs;
     }
 
     /** A chunk is new, back, restarted or gone. */
@@ -122,12 +115,12 @@ final class Comparisons {
                 });
     }
 
-    private void compare(final int chunk, final List<Extent> before, final List<StoredSegment> listing) {
+    private void compare(final int chunk, final List<Extent> before, final List<DiskSegment> listing) {
         final Map<Long, Long> generations = new HashMap<>();
         long unknown = 0;
-        for (final StoredSegment segment : listing) {
+        for (final DiskSegment segment : listing) {
             final Extent extent = books.extent(segment.extent());
-            if (segment.chunk() == chunk && extent != null && extent.indexOf(chunk) >= 0) {
+            if (segment.chunk() == chunk && segment.belongsTo(extent)) {
                 generations.put(segment.extent(), segment.generation());
             } else if (leftovers.isExplained(segment, chunk)) {
                 leftovers.add(segment, nowNs);
@@ -141,6 +134,7 @@ final class Comparisons {
             final Extent extent = books.extent(was.id());
             if (extent == null
                     || !extent.isCurrentOn(chunk)
+                    || extent.kind().tier() != was.kind().tier()
                     || generations.getOrDefault(was.id(), 0L) >= was.generation()) {
                 continue;
             }

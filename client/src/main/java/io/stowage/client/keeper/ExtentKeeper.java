@@ -6,8 +6,8 @@ import io.stowage.client.StowageException;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * segments, drains chunks that are being removed, repairs poor spread and takes part in balancing. It also reports
  * which failures the extents survive, answers stop checks, reconciles the disks with the table, and deletes orphaned
  * segments. The application provides the metadata store ({@link ExtentTable}) and the data path ({@link Disks}).
+ * With an {@link ExtentPolicy}, the keeper also keeps a replica on the node that uses an extent, and moves extents
+ * between the tiers.
  *
  * <p>Call {@link #poll()} at least a few dozen times a second. Not thread-safe: use the keeper from one thread, or
  * guard it and the table with the same lock. Failures that the keeper retries are reported to the session's error
@@ -34,8 +36,7 @@ public final class ExtentKeeper implements AutoCloseable {
         keeper = new Keeper(
                 context.table,
                 context.disks,
-                context.compareIntervalNs,
-                context.chunkListener,
+                context.options,
                 error -> session.errorHandler().onError(error));
         final ExtentManagerClient.Context below = new ExtentManagerClient.Context()
                 .session(session)
@@ -44,8 +45,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 .listener(keeper);
         client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
         clock = session.nanoClock();
-        client.protocol().repositions().maxRunning(context.maxCopies);
-        keeper.attach(client.protocol(), context.balances);
+        keeper.attach(client.protocol());
     }
 
     /**
@@ -103,7 +103,54 @@ public final class ExtentKeeper implements AutoCloseable {
      *     saved.
      */
     public CompletableFuture<Extent> allocate(final long id, final ExtentKind kind) {
-        return keeper.allocate(id, kind, clock.nanoTime());
+        return allocate(id, ExtentPolicy.of(kind));
+    }
+
+    /**
+     * Allocates an extent like {@link #allocate(long, ExtentKind)}, with a replica on the policy's node and the majority
+     * of its segments in the policy's zone, as far as they have free space. With two kinds, the extent gets the
+     * PERFORMANCE kind, or the CAPACITY kind if that tier refuses it.
+     *
+     * @param id the extent id.
+     * @param policy the one that {@link ExtentTable#policy} will return for the extent.
+     * @return a future that {@link #poll()} completes.
+     * @throws IllegalArgumentException if the policy names no kind.
+     */
+    public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy) {
+        if (policy.performance() == null && policy.capacity() == null) {
+            throw new IllegalArgumentException("a new extent needs a kind, but the policy names none");
+        }
+        return keeper.allocate(id, policy, clock.nanoTime());
+    }
+
+    /**
+     * Records a read, a write or a lease renewal. Accesses decide which extents sink and which are elevated. They are
+     * kept in memory: after a restart, every extent counts as just used.
+     *
+     * @param id the extent id.
+     */
+    public void touch(final long id) {
+        keeper.touch(id, clock.nanoTime());
+    }
+
+    /**
+     * Makes the keeper read an extent's policy now rather than in its next scan.
+     *
+     * @param id the extent id.
+     */
+    public void policyChanged(final long id) {
+        keeper.policyChanged(id);
+    }
+
+    /**
+     * Asks the server which of an extent's current chunks should own its lease.
+     *
+     * @param id the extent id.
+     * @return a future that {@link #poll()} completes with the chunks, best first; with none for an unknown extent. It
+     *     fails with a {@link StowageException} if the server is unreachable.
+     */
+    public CompletableFuture<List<Chunk>> leaseOwners(final long id) {
+        return keeper.leaseOwners(client.protocol(), id, clock.nanoTime());
     }
 
     /**
@@ -132,10 +179,10 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns whether a segment of an extent is being copied, in which case writes to the extent must wait.
+     * Returns whether an extent is being copied or converted, in which case writes to the extent must wait.
      *
      * @param id the extent id.
-     * @return true from the call of {@link Disks#copy} until its result is saved in the table or discarded.
+     * @return true from the call of {@link Disks#copy} or {@link TieredDisks#convert} until its result is saved in the table or discarded.
      */
     public boolean isCopying(final long id) {
         return keeper.isCopying(id);
@@ -149,6 +196,16 @@ public final class ExtentKeeper implements AutoCloseable {
      */
     public @Nullable Chunk chunk(final int id) {
         return keeper.chunk(id);
+    }
+
+    /**
+     * Looks up the node, zone and pool of a chunk.
+     *
+     * @param chunk the chunk id.
+     * @return their ids, or null if the chunk is unknown.
+     */
+    public @Nullable Location location(final int chunk) {
+        return keeper.location(chunk);
     }
 
     /** {@return whether the keeper has a session and has loaded the list of chunks} */
@@ -169,6 +226,11 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.status();
     }
 
+    /** {@return counts of conversions and local replicas} */
+    public PolicyStatus policyStatus() {
+        return keeper.policyStatus();
+    }
+
     /** Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. */
     @Override
     public void close() {
@@ -181,11 +243,8 @@ public final class ExtentKeeper implements AutoCloseable {
         private final SessionContext session;
         private final ExtentTable table;
         private final Disks disks;
+        private final KeeperSettings options = new KeeperSettings();
         private ExtentSettings settings = new ExtentSettings();
-        private long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
-        private Consumer<Chunk> chunkListener = _ -> {};
-        private boolean balances = true;
-        private int maxCopies = 16;
 
         /**
          * Creates a context with defaults for all optional settings.
@@ -218,15 +277,12 @@ public final class ExtentKeeper implements AutoCloseable {
          * @return this context.
          */
         public Context compareIntervalNs(final long intervalNs) {
-            if (intervalNs <= 0) {
-                throw new IllegalArgumentException("an interval must be positive, found " + intervalNs + " ns");
-            }
-            compareIntervalNs = intervalNs;
+            options.compareIntervalNs = requirePositive(intervalNs);
             return this;
         }
 
         /**
-         * Sets the maximum number of concurrent {@link Disks#copy} calls. A queued copy holds no slot and does not
+         * Sets the maximum number of concurrent {@link Disks#copy} calls, and separately that of {@link TieredDisks#convert} calls. A queued copy holds no slot and does not
          * block writes.
          *
          * @param copies the limit; 16 by default. Lower it if each copy holds a whole segment in memory. Raise it in a
@@ -238,19 +294,19 @@ public final class ExtentKeeper implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "the number of concurrent copies must be at least 1, found " + copies);
             }
-            maxCopies = copies;
+            options.maxCopies = copies;
             return this;
         }
 
         /**
-         * Sets whether the keeper moves segments from full chunks to empty ones when the server asks. Drains and spread
-         * repair run regardless.
+         * Sets whether the keeper moves segments from full chunks to empty ones when the server asks. Drains, spread
+         * repair and locality moves run regardless.
          *
          * @param takesPart true by default.
          * @return this context.
          */
         public Context balance(final boolean takesPart) {
-            balances = takesPart;
+            options.balances = takesPart;
             return this;
         }
 
@@ -262,8 +318,96 @@ public final class ExtentKeeper implements AutoCloseable {
          * @return this context.
          */
         public Context chunkListener(final Consumer<Chunk> listener) {
-            chunkListener = listener;
+            options.chunkListener = listener;
             return this;
+        }
+
+        /**
+         * Sets an optional listener for the server's lease owner hints.
+         *
+         * @param listener called when a chunk should give up its leases, or may own leases again.
+         * @return this context.
+         */
+        public Context leaseHintListener(final LeaseHintListener listener) {
+            options.leaseHintListener = listener;
+            return this;
+        }
+
+        /**
+         * Sets how many further segments an extent must be able to lose while a stale segment waits for its
+         * unresponsive chunk. With fewer, the segment is rebuilt on another chunk immediately.
+         *
+         * @param segments the minimum; 1 by default.
+         * @return this context.
+         */
+        public Context minRedundancy(final int segments) {
+            if (segments < 0) {
+                throw new IllegalArgumentException("the minimum redundancy must not be negative, found " + segments);
+            }
+            options.minRedundancy = segments;
+            return this;
+        }
+
+        /**
+         * Sets how often the keeper reads the {@link ExtentTable#policy policies} of all extents.
+         *
+         * @param intervalNs the interval in nanoseconds; one minute by default.
+         * @return this context.
+         */
+        public Context policyScanIntervalNs(final long intervalNs) {
+            options.policyScanIntervalNs = requirePositive(intervalNs);
+            return this;
+        }
+
+        /**
+         * Sets how long an extent must be idle to sink. In the mode FAST, extents sink however recently they were used.
+         *
+         * @param slowNs the idle time in the mode SLOW, in nanoseconds; 60 minutes by default.
+         * @param normalNs the idle time in the mode NORMAL, which must not be longer; 30 minutes by default.
+         * @return this context.
+         */
+        public Context sinkAfterIdleNs(final long slowNs, final long normalNs) {
+            if (requirePositive(normalNs) > slowNs) {
+                throw new IllegalArgumentException(
+                        "the idle time of the mode NORMAL must not exceed that of SLOW, found " + normalNs + " ns and "
+                                + slowNs + " ns");
+            }
+            options.slowIdleNs = slowNs;
+            options.normalIdleNs = normalNs;
+            return this;
+        }
+
+        /**
+         * Sets the window for elevation. An extent is elevated after an access in each of three successive windows.
+         *
+         * @param windowNs the length in nanoseconds; ten minutes by default.
+         * @return this context.
+         */
+        public Context elevationWindowNs(final long windowNs) {
+            options.elevationWindowNs = requirePositive(windowNs);
+            return this;
+        }
+
+        /**
+         * Sets how long a volume must stay attached to a node before its replicas follow. A restart of the keeper begins
+         * this time again.
+         *
+         * @param delayNs the delay in nanoseconds; ten minutes by default.
+         * @return this context.
+         */
+        public Context attachmentDelayNs(final long delayNs) {
+            if (delayNs < 0) {
+                throw new IllegalArgumentException("a delay must not be negative, found " + delayNs + " ns");
+            }
+            options.attachmentDelayNs = delayNs;
+            return this;
+        }
+
+        private static long requirePositive(final long intervalNs) {
+            if (intervalNs <= 0) {
+                throw new IllegalArgumentException("an interval must be positive, found " + intervalNs + " ns");
+            }
+            return intervalNs;
         }
     }
 }

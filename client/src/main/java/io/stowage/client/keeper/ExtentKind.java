@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Tier;
 
 /**
  * What the extents of a volume have in common.
@@ -55,6 +56,11 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
     public static ExtentKind erasureCode(
             final int spaceClass, final long segmentBytes, final int data, final int parity) {
         return new ExtentKind(spaceClass, segmentBytes, data + parity, data, 0, 0);
+    }
+
+    /** {@return the tier of its space class} */
+    public Tier tier() {
+        return SpaceClass.tier(spaceClass);
     }
 
     /** {@return how many segments hold all the data: 1, or k} */

@@ -37,6 +37,18 @@ public interface ExtentTable {
     Extent extent(long id);
 
     /**
+     * Returns where an extent should be stored, usually the policy of its volume. Called for every extent at startup
+     * and in each {@link ExtentKeeper.Context#policyScanIntervalNs scan}, and before each copy, so keep it cheap. It may
+     * be called as soon as a new extent is saved.
+     *
+     * @param extent an extent of this table.
+     * @return its policy; {@link ExtentPolicy#NONE} by default.
+     */
+    default ExtentPolicy policy(final Extent extent) {
+        return ExtentPolicy.NONE;
+    }
+
+    /**
      * Durably stores a new or changed extent.
      *
      * @param extent the extent, which replaces any with the same id.

@@ -8,46 +8,58 @@ import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.DrainMode;
+import io.stowage.codecs.LeaseOwnerReplyDecoder;
+import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link ExtentKeeper}, tied together, without a session or a clock: it hears what the protocol hears, and is polled after it. */
-final class Keeper implements ExtentListener, Repairs.Listener {
+final class Keeper implements ExtentListener {
     private static final long FINDINGS_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private final Parts parts;
     private final Books books;
-    private final ChunkMap chunks = new ChunkMap();
+    private final ChunkMap chunks;
     private final Calls calls;
     private final Allocations allocations;
     private final Leftovers leftovers;
     private final Comparisons comparisons;
     private final Repairs repairs;
-    private final Consumer<Chunk> chunkListener;
+    private final Tiering tiering;
+    private final Conversions conversions;
+    private final Attachments attachments;
+    private final PolicyScan policies;
+    private final LeaseOwners leaseOwners;
     private boolean isAllReviewed;
     private long findingsAtNs;
+    private long polledAtNs;
 
-    Keeper(
-            final ExtentTable table,
-            final Disks disks,
-            final long compareIntervalNs,
-            final Consumer<Chunk> chunkListener,
-            final ErrorHandler errors) {
-        this.chunkListener = chunkListener;
-        books = new Books(table);
-        calls = new Calls(errors);
-        allocations = new Allocations(books, chunks);
-        leftovers = new Leftovers(books, chunks, disks, calls);
-        repairs = new Repairs(books, chunks, disks, calls, leftovers, this);
-        comparisons = new Comparisons(books, chunks, disks, calls, leftovers, repairs, compareIntervalNs);
+    Keeper(final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
+        parts = Parts.of(table, disks, settings, errors);
+        books = parts.books();
+        chunks = parts.chunks();
+        calls = parts.calls();
+        leftovers = parts.leftovers();
+        allocations = new Allocations(parts);
+        repairs = new Repairs(parts, this::onDoubt);
+        comparisons = new Comparisons(parts, repairs);
+        tiering = new Tiering(parts, repairs);
+        conversions = tiering.conversions();
+        attachments = new Attachments(parts);
+        policies = new PolicyScan(parts, tiering, attachments);
+        leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
+        books.listen(policies::review);
     }
 
     ExtentLedger ledger() {
@@ -55,20 +67,25 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     }
 
     /** Binds it to its protocol, before the first poll. */
-    void attach(final ExtentProtocol protocol, final boolean balances) {
+    void attach(final ExtentProtocol protocol) {
         chunks.follow(protocol.chunkListing());
         protocol.reportSpread(books.index(), chunk -> comparisons.isCompared(chunk) && !chunks.isChanged(chunk));
         repairs.pickMoves(protocol);
-        protocol.takeMoves(balances);
+        protocol.takeMoves(parts.settings().balances);
+        protocol.repositions().maxRunning(parts.settings().maxCopies);
     }
 
     int poll(final ExtentProtocol protocol, final long nowNs) {
-        int work = calls.poll() + allocations.poll(protocol, nowNs);
+        polledAtNs = nowNs;
+        int work = calls.poll() + allocations.poll(protocol, nowNs) + leaseOwners.poll(nowNs);
+        parts.reports().poll(protocol, nowNs);
         if (!chunks.isKnown()) {
             return work;
         }
         work += followChunks(nowNs)
                 + repairs.poll(protocol, nowNs)
+                + policies.poll(nowNs)
+                + tiering.poll(protocol, nowNs)
                 + comparisons.poll(nowNs)
                 + leftovers.poll(protocol, comparisons::isCompared, repairs::isCopying, nowNs);
         if (Math.abs(nowNs - findingsAtNs) >= FINDINGS_NS) {
@@ -96,7 +113,7 @@ final class Keeper implements ExtentListener, Repairs.Listener {
             }
             final Chunk chunk = chunks.get(id);
             if (chunk != null) {
-                chunkListener.accept(chunk);
+                parts.settings().chunkListener.accept(chunk);
             }
         }
         isAllReviewed = true;
@@ -119,8 +136,25 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     // What the application asks for
     // ----------------------------------------------------------------------------------------------------
 
-    CompletableFuture<Extent> allocate(final long id, final ExtentKind kind, final long nowNs) {
-        return allocations.allocate(id, kind, nowNs);
+    CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long nowNs) {
+        return allocations.allocate(id, policy, nowNs);
+    }
+
+    void touch(final long id, final long nowNs) {
+        if (policies.hasPolicies() && tiering.touch(id, nowNs)) {
+            policies.review(id);
+        }
+    }
+
+    void policyChanged(final long id) {
+        policies.review(id);
+    }
+
+    CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
+        final Extent extent = books.extent(id);
+        return extent == null
+                ? CompletableFuture.completedFuture(List.of())
+                : leaseOwners.find(protocol, extent, parts.policy(extent).attachedNode(), nowNs);
     }
 
     void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
@@ -129,7 +163,8 @@ final class Keeper implements ExtentListener, Repairs.Listener {
         if (extent != null) {
             books.remove(protocol, extent);
             repairs.review(id, nowNs);
-            extent.segments().forEach(each -> onLeftBehind(new StoredSegment(id, each.chunk(), 0), nowNs));
+            extent.segments()
+                    .forEach(each -> leftovers.add(parts.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
         }
     }
 
@@ -138,7 +173,7 @@ final class Keeper implements ExtentListener, Repairs.Listener {
         if (extent == null || !extent.isCurrentOn(chunk)) {
             return true;
         }
-        onDoubt(chunk, nowNs);
+        comparisons.onDoubt(chunk, nowNs);
         if (extent.currentChunks().size() <= extent.kind().needed()) {
             return false;
         }
@@ -160,6 +195,15 @@ final class Keeper implements ExtentListener, Repairs.Listener {
         return chunks.get(id);
     }
 
+    @Nullable
+    Location location(final int chunk) {
+        return chunks.location(chunk);
+    }
+
+    PolicyStatus policyStatus() {
+        return tiering.status(attachments.attached(), attachments.local());
+    }
+
     KeeperStatus status() {
         return new KeeperStatus(
                 repairs.count(),
@@ -172,19 +216,11 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     void close() {
         allocations.stop(new StowageException("the keeper is closed"));
         allocations.answer();
+        leaseOwners.close();
     }
 
-    // What repairs leave behind
-    // ----------------------------------------------------------------------------------------------------
-
-    @Override
-    public void onLeftBehind(final StoredSegment segment, final long nowNs) {
-        leftovers.add(segment, nowNs);
-    }
-
-    @Override
-    public void onDoubt(final int chunk, final long nowNs) {
-        comparisons.onDoubt(chunk, nowNs);
+    private void onDoubt(final int chunk) {
+        comparisons.onDoubt(chunk, polledAtNs);
     }
 
     // What the server says
@@ -204,7 +240,9 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
-        return allocations.onReserved(correlationId, version, reply);
+        return conversions.awaits(correlationId)
+                ? conversions.onReserved(correlationId, version, reply)
+                : allocations.onReserved(correlationId, version, reply);
     }
 
     @Override
@@ -214,12 +252,20 @@ final class Keeper implements ExtentListener, Repairs.Listener {
             final Reason reason,
             final long expected,
             final long found) {
-        allocations.onRefused(correlationId, result, reason, expected, found);
+        if (conversions.awaits(correlationId)) {
+            conversions.onRefused(correlationId, result, reason);
+        } else {
+            allocations.onRefused(correlationId, result, reason, expected, found);
+        }
     }
 
     @Override
     public void onUnknown(final long correlationId) {
-        allocations.onUnknown(correlationId);
+        if (conversions.awaits(correlationId)) {
+            conversions.onUnknown(correlationId);
+        } else {
+            allocations.onUnknown(correlationId);
+        }
     }
 
     @Override
@@ -235,6 +281,43 @@ final class Keeper implements ExtentListener, Repairs.Listener {
     @Override
     public void onStopReposition(final long number) {
         repairs.cancel(number);
+    }
+
+    @Override
+    public void onStopCommands() {
+        conversions.cancelAll();
+    }
+
+    @Override
+    public void onSlots(final CommandKind kind, final int chunk, final int slots) {
+        conversions.wake();
+    }
+
+    @Override
+    public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
+        tiering.modes().onClusterModes(new PoolModes.Modes(drain, elevate));
+    }
+
+    @Override
+    public void onPoolModes(
+            final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
+        tiering.modes().onPoolModes(pool, new PoolModes.Modes(drain, elevate));
+    }
+
+    @Override
+    public void onLeaseOwners(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {
+        leaseOwners.onRanked(correlationId, ranked);
+    }
+
+    @Override
+    public void onLeaseHint(final int chunk, final boolean mayOwn) {
+        conversions.slots().onLeaseHint(chunk, mayOwn);
+        leaseOwners.onHint(chunk, mayOwn);
+    }
+
+    @Override
+    public long localBytes(final int chunk, final int spaceClass) {
+        return attachments.localBytes(chunk, spaceClass);
     }
 
     @Override

@@ -27,17 +27,17 @@ final class Leftovers {
 
     private final Books books;
     private final ChunkMap chunks;
-    private final Disks disks;
+    private final DiskAccess disks;
     private final Calls calls;
-    private final Agenda<StoredSegment> waiting = new Agenda<>();
+    private final Agenda<DiskSegment> waiting = new Agenda<>();
     private final Set<Long> deleting = new HashSet<>();
 
     /** Of the sources of moves, the chunks that had lost their segment of the extent by then. */
-    private final Map<StoredSegment, Set<Integer>> lostBefore = new HashMap<>();
+    private final Map<DiskSegment, Set<Integer>> lostBefore = new HashMap<>();
 
     private boolean isReported;
 
-    Leftovers(final Books books, final ChunkMap chunks, final Disks disks, final Calls calls) {
+    Leftovers(final Books books, final ChunkMap chunks, final DiskAccess disks, final Calls calls) {
         this.books = books;
         this.chunks = chunks;
         this.disks = disks;
@@ -45,7 +45,7 @@ final class Leftovers {
     }
 
     /** Whether the table can account for a segment on a chunk where it has none. If not, the table may be wrong, and the segment stays. */
-    boolean isExplained(final StoredSegment segment, final int chunk) {
+    boolean isExplained(final DiskSegment segment, final int chunk) {
         final Extent extent = books.extent(segment.extent());
         return segment.chunk() == chunk
                 && (extent == null
@@ -53,12 +53,12 @@ final class Leftovers {
                         : segment.generation() <= extent.generation());
     }
 
-    void add(final StoredSegment segment, final long nowNs) {
+    void add(final DiskSegment segment, final long nowNs) {
         waiting.add(segment, nowNs);
     }
 
     /** A segment has been moved. The server counts its space as free, so it must not stay until a rebuild finds a destination. */
-    void onMoved(final StoredSegment source, final Extent extent) {
+    void onMoved(final DiskSegment source, final Extent extent) {
         final Set<Integer> lost = extent.segments().stream()
                 .map(Segment::chunk)
                 .filter(id -> id != source.chunk() && isLost(id))
@@ -91,7 +91,7 @@ final class Leftovers {
      * Deletes what may go now.
      *
      * @param isCompared whether a chunk's disk was compared with the table since it was last in doubt.
-     * @param isCopying  whether a copy of an extent runs: its segment is on the disk before it is in the table.
+     * @param isCopying  whether a copy or conversion of an extent runs: its segment is on the disk before it is in the table.
      */
     int poll(
             final ExtentProtocol protocol,
@@ -99,15 +99,12 @@ final class Leftovers {
             final LongPredicate isCopying,
             final long nowNs) {
         int work = 0;
-        for (StoredSegment segment;
+        for (DiskSegment segment;
                 work < LOOKS_PER_POLL && deleting.size() < AT_ONCE && (segment = waiting.next(nowNs)) != null;
                 work++) {
             final Chunk chunk = chunks.get(segment.chunk());
             final Extent extent = books.extent(segment.extent());
-            if (chunk == null
-                    || !chunk.isAlive()
-                    || (extent != null && extent.indexOf(chunk.id()) >= 0)
-                    || !isExplained(segment, chunk.id())) {
+            if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isExplained(segment, chunk.id())) {
                 // If it is a leftover after all, the next comparison finds it.
                 lostBefore.remove(segment);
                 continue;
@@ -135,10 +132,10 @@ final class Leftovers {
                 .allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()) && isCompared.test(each.chunk()));
     }
 
-    private void delete(final Chunk chunk, final StoredSegment segment, final long nowNs) {
+    private void delete(final Chunk chunk, final DiskSegment segment, final long nowNs) {
         calls.start(
                 "delete the segment of extent " + segment.extent() + " on chunk " + chunk.id(),
-                () -> disks.delete(chunk, segment.extent()).thenApply(_ -> segment),
+                () -> disks.delete(chunk, segment).thenApply(_ -> segment),
                 _ -> deleting.remove(segment.extent()),
                 () -> {
                     deleting.remove(segment.extent());

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *  stale     is alive, and stays          renewed in its place
  *  any       is lost, or no longer known  rebuilt elsewhere
  *  stale     leaves, or fails to take it  rebuilt elsewhere
- *  stale     is silent or in maintenance  waits for the chunk; rebuilt elsewhere if the extent may lose no other segment
+ *  stale     is silent or in maintenance  waits for the chunk; rebuilt elsewhere if the extent has less than the minimum redundancy
  *  current   leaves                       moved
  * </pre>
  *
- * Where no row fits and all chunks are alive, a segment may be moved for balance or spread. A plan that finds no destination blocks no move of
+ * Where no row fits and all chunks are alive, a segment may be moved for balance, spread or locality. A plan that finds no destination blocks no move of
  * another segment.
  *
  * @param chunk          that has the segment now.
@@ -27,7 +27,13 @@ import org.jspecify.annotations.Nullable;
  * @param redundancyLeft segments that the extent may still lose, of those that can be read now.
  */
 record RepairPlan(
-        Action action, int index, int chunk, List<Integer> sources, List<Integer> excluded, int redundancyLeft) {
+        ExtentKind kind,
+        Action action,
+        int index,
+        int chunk,
+        List<Integer> sources,
+        List<Integer> excluded,
+        int redundancyLeft) {
     /** In the order of urgency. */
     enum Action {
         RENEW,
@@ -39,15 +45,17 @@ record RepairPlan(
     /**
      * Null if there is nothing to do now.
      *
-     * @param avoided a chunk to which copies have failed; 0: none.
+     * @param avoided       a chunk to which copies have failed; 0: none.
+     * @param minRedundancy below it, a stale segment does not wait for its chunk.
      */
-    static @Nullable RepairPlan of(final Extent extent, final ChunkMap chunks, final int avoided) {
-        final int redundancyLeft = Math.max(0, spare(extent, chunks));
+    static @Nullable RepairPlan of(
+            final Extent extent, final ChunkMap chunks, final int avoided, final int minRedundancy) {
+        final boolean mayWait = Math.max(0, spare(extent, chunks)) >= minRedundancy;
         Action first = null;
         int index = 0;
         for (int i = 0; i < extent.segments().size(); i++) {
             final Segment segment = extent.segments().get(i);
-            final Action action = actionFor(segment, chunks.get(segment.chunk()), avoided, redundancyLeft);
+            final Action action = actionFor(segment, chunks.get(segment.chunk()), avoided, mayWait);
             if (action != null && (first == null || action.compareTo(first) < 0)) {
                 first = action;
                 index = i;
@@ -56,11 +64,15 @@ record RepairPlan(
         return first == null ? null : of(first, index, extent, chunks, avoided);
     }
 
+    /** Whether all segments are current and reachable, and none needs a repair. */
+    static boolean isWhole(final Extent extent, final ChunkMap chunks) {
+        return extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()))
+                && of(extent, chunks, 0, 0) == null;
+    }
+
     /** The move of the segment on a chunk; null unless the extent is whole, and stays so without a repair. */
     static @Nullable RepairPlan forBalance(final Extent extent, final ChunkMap chunks, final int chunk) {
-        final boolean isWhole =
-                extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()));
-        return isWhole && extent.indexOf(chunk) >= 0 && of(extent, chunks, 0) == null
+        return isWhole(extent, chunks) && extent.indexOf(chunk) >= 0
                 ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
                 : null;
     }
@@ -110,11 +122,11 @@ record RepairPlan(
         if (avoided != 0 && extent.indexOf(avoided) < 0) {
             excluded.add(avoided);
         }
-        return new RepairPlan(action, index, replaced.chunk(), sources, excluded, Math.max(0, spare));
+        return new RepairPlan(extent.kind(), action, index, replaced.chunk(), sources, excluded, Math.max(0, spare));
     }
 
     private static @Nullable Action actionFor(
-            final Segment segment, final @Nullable Chunk chunk, final int avoided, final int redundancyLeft) {
+            final Segment segment, final @Nullable Chunk chunk, final int avoided, final boolean mayWait) {
         if (chunk == null || chunk.isLost()) {
             return Action.REBUILD;
         }
@@ -127,7 +139,7 @@ record RepairPlan(
         if (chunk.isAlive() && chunk.isolation() != Isolation.MAINTENANCE) {
             return chunk.id() == avoided ? Action.REBUILD : Action.RENEW;
         }
-        return redundancyLeft == 0 ? Action.REBUILD : null;
+        return mayWait ? null : Action.REBUILD;
     }
 
     /** Whether it replaces a segment that is current and not lost. */
@@ -135,19 +147,20 @@ record RepairPlan(
         return action == Action.MOVE || action == Action.BALANCE;
     }
 
-    Reposition toReposition(final ExtentKind kind) {
+    Reposition toReposition(final ExtentPolicy policy) {
         final Reposition reposition = switch (action) {
             case RENEW -> Reposition.renew(kind.spaceClass(), chunk);
             case REBUILD -> Reposition.recover(kind.spaceClass(), chunk);
             case MOVE, BALANCE -> Reposition.move(kind.spaceClass(), chunk);
         };
         if (kind.dataShards() == 0) {
-            reposition.replicas(kind.segments());
+            reposition.replicas(kind.segments()).localNode(policy.attachedNode());
         } else {
             reposition.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
         }
         return reposition
                 .segmentBytes(kind.segmentBytes())
+                .preferZone(policy.preferredZone())
                 .redundancyLeft(redundancyLeft)
                 .volumePriority(kind.priority())
                 .sources(sources.stream().mapToInt(Integer::intValue).toArray())

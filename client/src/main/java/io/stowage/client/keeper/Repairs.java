@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
  * </pre>
  *
- * A move for balance or spread becomes a job only when it is granted, so that no repair waits behind it in the queue. Only its picker tries it again.
+ * A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in the queue. Only its picker tries it again.
  *
  * <p>While a job has no destination it stays in the queue, and moves of the extent's other segments wait beside it. Whichever is granted first runs; one copy of an
  * extent runs at a time.
@@ -47,15 +46,6 @@ final class Repairs implements MovableSegments {
 
     /** Then it is tried again: there may be no other chunk. */
     private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
-
-    /** What follows from the end of a copy for the disks. */
-    interface Listener {
-        /** The table no longer has a segment that a disk may have. */
-        void onLeftBehind(StoredSegment segment, long nowNs);
-
-        /** A disk may not have what the table says. */
-        void onDoubt(int chunk, long nowNs);
-    }
 
     /** An extent that is under repair. */
     private static final class Job {
@@ -85,17 +75,19 @@ final class Repairs implements MovableSegments {
         }
     }
 
+    private final Parts parts;
     private final Books books;
     private final ChunkMap chunks;
-    private final Disks disks;
     private final Calls calls;
     private final Leftovers leftovers;
-    private final Listener listener;
+
+    /** Gets the id of a chunk whose disk may not have what the table says. */
+    private final IntConsumer doubts;
+
     private final Agenda<Long> reviews = new Agenda<>();
     private final Map<Long, Job> jobs = new HashMap<>();
     private final Queue<Reposition> granted = new ArrayDeque<>();
     private final Queue<Reposition> refused = new ArrayDeque<>();
-    private final Set<Long> copyingExtents = new HashSet<>();
 
     /** The last destination of each extent whose copies fail again and again. */
     private final Map<Long, Integer> failing = new HashMap<>();
@@ -106,19 +98,22 @@ final class Repairs implements MovableSegments {
     private @Nullable MovePicker picker;
     private long nowNs;
 
-    Repairs(
-            final Books books,
-            final ChunkMap chunks,
-            final Disks disks,
-            final Calls calls,
-            final Leftovers leftovers,
-            final Listener listener) {
-        this.books = books;
-        this.chunks = chunks;
-        this.disks = disks;
-        this.calls = calls;
-        this.leftovers = leftovers;
-        this.listener = listener;
+    Repairs(final Parts parts, final IntConsumer doubts) {
+        this.parts = parts;
+        this.doubts = doubts;
+        books = parts.books();
+        chunks = parts.chunks();
+        calls = parts.calls();
+        leftovers = parts.leftovers();
+    }
+
+    /** Whether an extent is whole, and no copy of it runs or is due. */
+    boolean isIdle(final Extent extent) {
+        return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isWhole(extent, chunks);
+    }
+
+    private @Nullable RepairPlan planRepair(final Extent extent, final Job job) {
+        return RepairPlan.of(extent, chunks, job.avoided, parts.settings().minRedundancy);
     }
 
     /** Something has changed about an extent, or about one of its chunks. */
@@ -127,6 +122,11 @@ final class Repairs implements MovableSegments {
         if (picker != null) {
             picker.withdraw(extent);
         }
+    }
+
+    /** A read from a chunk has failed. */
+    void doubt(final int chunk) {
+        doubts.accept(chunk);
     }
 
     void pickMoves(final ExtentProtocol protocol) {
@@ -141,13 +141,13 @@ final class Repairs implements MovableSegments {
     @Override
     public @Nullable Reposition move(final long id, final int chunk) {
         final Extent extent = books.extent(id);
-        final RepairPlan plan = extent == null ? null : planForBalance(extent, chunk);
+        final RepairPlan plan = extent == null || isCopying(id) ? null : planForBalance(extent, chunk);
         if (extent == null || plan == null) {
             return null;
         }
         final Job job = new Job(id);
         job.plan = plan;
-        job.reposition = plan.toReposition(extent.kind()).attach(job);
+        job.reposition = plan.toReposition(parts.policy(extent)).attach(job);
         return job.reposition;
     }
 
@@ -163,7 +163,7 @@ final class Repairs implements MovableSegments {
         if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
             return null;
         }
-        final RepairPlan plan = RepairPlan.of(extent, chunks, job.avoided);
+        final RepairPlan plan = planRepair(extent, job);
         return plan != null && plan.equals(job.plan) ? plan.meanwhile(move, extent, chunks, chunk) : null;
     }
 
@@ -183,7 +183,7 @@ final class Repairs implements MovableSegments {
                 move.overtaken = job;
                 move.failures = job.failuresBeside;
                 move.plan = plan;
-                move.reposition = plan.toReposition(extent.kind()).attach(move);
+                move.reposition = plan.toReposition(parts.policy(extent)).attach(move);
                 job.beside.add(move.reposition);
                 protocol.repositions().add(move.reposition);
             }
@@ -213,7 +213,7 @@ final class Repairs implements MovableSegments {
     }
 
     boolean isCopying(final long extent) {
-        return copyingExtents.contains(extent);
+        return parts.copying().contains(extent);
     }
 
     /** Extents for which a copy runs, waits for its turn, or is tried again. */
@@ -241,15 +241,15 @@ final class Repairs implements MovableSegments {
             queueBeside(protocol, jobOf(next));
         }
         for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.next(nowNs)) != null; work++) {
-            plan(protocol, jobs.computeIfAbsent(extent, Job::new));
+            // The end of a copy or conversion causes another review.
+            if (!isCopying(extent)) {
+                plan(protocol, jobs.computeIfAbsent(extent, Job::new));
+            }
         }
         return work;
     }
 
     private void plan(final ExtentProtocol protocol, final Job job) {
-        if (isCopying(job.extent)) {
-            return;
-        }
         withdrawBeside(protocol, job);
         if (!job.beside.isEmpty()) {
             review(job.extent, nowNs + SOON_NS);
@@ -266,7 +266,7 @@ final class Repairs implements MovableSegments {
             job.avoided = 0;
         }
         final Extent extent = books.extent(job.extent);
-        final RepairPlan plan = extent == null ? null : RepairPlan.of(extent, chunks, job.avoided);
+        final RepairPlan plan = extent == null ? null : planRepair(extent, job);
         if (job.reposition != null) {
             if (Objects.equals(plan, job.plan) && isPaused == job.isPaused) {
                 return;
@@ -283,7 +283,7 @@ final class Repairs implements MovableSegments {
             return;
         }
         job.plan = plan;
-        job.reposition = plan.toReposition(extent.kind())
+        job.reposition = plan.toReposition(parts.policy(extent))
                 .failsRepeatedly(job.failures >= FAILURES_TO_TELL || job.isOvertaken)
                 .attach(job);
         job.isPaused = isPaused;
@@ -317,11 +317,11 @@ final class Repairs implements MovableSegments {
             waiting.isOvertaken = !waiting.equals(job);
             withdrawBeside(protocol, waiting);
         }
-        copyingExtents.add(job.extent);
+        parts.copying().add(job.extent);
         copying.put(reposition.number(), copy);
         calls.start(
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
-                () -> disks.copy(copy),
+                () -> parts.disks().copy(copy),
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
@@ -332,9 +332,7 @@ final class Repairs implements MovableSegments {
         if (isPicked(reposition)) {
             return planForBalance(extent, chunk);
         }
-        return job.overtaken == null
-                ? RepairPlan.of(extent, chunks, job.avoided)
-                : planBeside(RepairPlan.Action.MOVE, extent, chunk);
+        return job.overtaken == null ? planRepair(extent, job) : planBeside(RepairPlan.Action.MOVE, extent, chunk);
     }
 
     /**
@@ -384,7 +382,7 @@ final class Repairs implements MovableSegments {
             // Its node may have been cleared to stop, on the strength of the segment that this one would replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
-            listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
+            leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
             return;
         }
         try {
@@ -398,12 +396,12 @@ final class Repairs implements MovableSegments {
         failing.remove(job.extent);
         job.avoided = 0;
         end(job, nowNs);
-        final StoredSegment left = new StoredSegment(
-                job.extent, extent.segments().get(copy.index()).chunk(), generation);
+        final DiskSegment left =
+                segment(copy, extent.segments().get(copy.index()).chunk(), generation);
         if (Objects.requireNonNull(job.plan).isMove()) {
             leftovers.onMoved(left, extent);
         }
-        listener.onLeftBehind(left, nowNs);
+        leftovers.add(left, nowNs);
     }
 
     private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
@@ -414,12 +412,12 @@ final class Repairs implements MovableSegments {
             countFailure(job, reposition);
         }
         end(job, nowNs);
-        listener.onLeftBehind(new StoredSegment(job.extent, reposition.destination(), 0), nowNs);
-        copy.sources().forEach(source -> listener.onDoubt(source.id(), nowNs));
+        leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
+        copy.sources().forEach(source -> doubt(source.id()));
     }
 
     private static boolean isPicked(final Reposition reposition) {
-        return reposition.isForBalance() || reposition.isForSpread();
+        return reposition.isForBalance() || reposition.isForSpread() || reposition.isForLocality();
     }
 
     private void countFailure(final Job job, final Reposition reposition) {
@@ -430,7 +428,7 @@ final class Repairs implements MovableSegments {
         }
         final RepairPlan plan = Objects.requireNonNull(job.plan);
         final boolean mayWait = plan.action() == RepairPlan.Action.RENEW
-                && plan.redundancyLeft() > 0
+                && plan.redundancyLeft() >= parts.settings().minRedundancy
                 && job.failures < FAILURES_BEFORE_ELSEWHERE;
         // It may as well be the source that fails, so one failure is not held against a destination.
         job.avoided = mayWait || job.failures == 1 ? 0 : reposition.destination();
@@ -439,11 +437,15 @@ final class Repairs implements MovableSegments {
     private void end(final Job job, final long reviewAtNs) {
         copying.remove(Objects.requireNonNull(job.reposition).number());
         if (job.copy != null) {
-            copyingExtents.remove(job.extent);
+            parts.copying().remove(job.extent);
         }
         job.copy = null;
         job.reposition = null;
         review(job.extent, reviewAtNs);
+    }
+
+    private DiskSegment segment(final Copy copy, final int chunk, final long generation) {
+        return parts.disks().segment(copy.extent().id(), copy.extent().kind(), chunk, generation);
     }
 
     private Chunk chunk(final int id) {

@@ -4,29 +4,35 @@ import io.stowage.codecs.Tier;
 import java.util.Arrays;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.IntArrayList;
+import org.agrona.collections.LongArrayList;
 
 /**
  * A compact copy of where the segments of all extents are, from which {@link ExtentProtocol#reportSpread} counts what they survive. The application fills it
  * from its table, and updates it whenever it changes the table.
  *
- * <p>An extent takes 12 bytes and 4 for each segment, with up to a quarter more as room to grow. Extents are hashed into 4,096 buckets, and no operation
+ * <p>An extent takes 12 bytes and 4 for each segment, and 8 more if it is {@link #attach attached}, with up to a quarter more as room to grow. Extents are hashed into 4,096 buckets, and no operation
  * touches more than one. Not thread-safe.
  */
 public final class ExtentIndex {
     static final int BUCKETS = 4_096;
 
     // A bucket is its used length, followed by records: id (two ints), shape, and for each segment the ordinal of its
-    // chunk, complemented if it is stale.
+    // chunk, complemented if it is stale. An attached extent ends with its node and its zone.
     static final int FIRST = 1;
     private static final int SHAPE = 2;
     private static final int SEGMENTS = 3;
     private static final int[] EMPTY = {FIRST};
 
-    // The shape, from the lowest bit: segments (6), needed (6), tier (1), refusal mark (16).
+    // The shape, from the lowest bit: segments (6), needed (6), tier (1), refusal mark (16), three flags.
     private static final int COUNT_BITS = 6;
     private static final int COUNT_MASK = (1 << COUNT_BITS) - 1;
     private static final int TIER_SHIFT = 2 * COUNT_BITS;
     private static final int MARK_SHIFT = TIER_SHIFT + 1;
+    private static final int MARK_MASK = Character.MAX_VALUE << MARK_SHIFT;
+    private static final int ATTACHED = 1 << (MARK_SHIFT + Character.SIZE);
+    private static final int MAY_FOLLOW = ATTACHED << 1;
+    private static final int LOCALITY_REFUSED = MAY_FOLLOW << 1;
+    private static final int ATTACHMENT = 2;
 
     /** Is called with -1 before a record changes or goes, and with 1 after it has changed or come. */
     @FunctionalInterface
@@ -45,7 +51,7 @@ public final class ExtentIndex {
     }
 
     /**
-     * Adds an extent, or replaces the one of that id.
+     * Adds an extent, or replaces the one of that id, whose {@link #attach attachment} stays.
      *
      * @param id     the application's own.
      * @param tier   of its segments.
@@ -63,18 +69,79 @@ public final class ExtentIndex {
             throw new IllegalArgumentException(
                     "extent " + id + " has the tier " + tier + "; it must be CAPACITY or PERFORMANCE");
         }
+        final int[] record = new int[SEGMENTS + chunks.length];
+        record[0] = (int) (id >>> Integer.SIZE);
+        record[1] = (int) id;
+        record[SHAPE] = chunks.length | (needed << COUNT_BITS) | (tier.value() << TIER_SHIFT);
+        for (int i = 0; i < chunks.length; i++) {
+            final int ordinal = ordinal(chunks[i]);
+            record[SEGMENTS + i] = (stale & (1L << i)) == 0 ? ordinal : ~ordinal;
+        }
+        final int[] records = buckets[bucketOf(id)];
+        final int old = find(id);
+        if (old == 0) {
+            replace(record, 0, 0, false);
+        } else {
+            replace(record, node(records, old), zone(records, old), mayFollow(records, old));
+        }
+    }
+
+    /**
+     * Sets where an extent should have segments. With {@link ExtentProtocol#balance}, segments are moved there.
+     *
+     * @param id        of the extent; nothing happens if it is not there.
+     * @param node      id of the node that should have a replica; 0: none. Give 0 for an erasure code.
+     * @param zone      id of the zone that should have the majority of the segments; 0: none.
+     * @param mayFollow whether the volume has been on that node for long enough to move a replica there.
+     */
+    public void attach(final long id, final int node, final int zone, final boolean mayFollow) {
+        final int[] records = buckets[bucketOf(id)];
+        final int offset = find(id);
+        final boolean follows = mayFollow && node != 0;
+        if (offset == 0
+                || (node(records, offset) == node
+                        && zone(records, offset) == zone
+                        && mayFollow(records, offset) == follows)) {
+            return;
+        }
+        final int[] record = Arrays.copyOfRange(records, offset, offset + SEGMENTS + width(records, offset));
+        record[SHAPE] &= (1 << MARK_SHIFT) - 1;
+        replace(record, node, zone, follows);
+    }
+
+    private void replace(final int[] record, final int node, final int zone, final boolean mayFollow) {
+        final long id = id(record, 0);
+        final boolean isAttached = node != 0 || zone != 0;
         remove(id);
         final int bucket = bucketOf(id);
         final int offset = buckets[bucket][0];
-        final int[] records = resize(bucket, offset + SEGMENTS + chunks.length);
-        records[offset] = (int) (id >>> Integer.SIZE);
-        records[offset + 1] = (int) id;
-        records[offset + SHAPE] = chunks.length | (needed << COUNT_BITS) | (tier.value() << TIER_SHIFT);
-        for (int i = 0; i < chunks.length; i++) {
-            final int ordinal = ordinal(chunks[i]);
-            records[offset + SEGMENTS + i] = (stale & (1L << i)) == 0 ? ordinal : ~ordinal;
+        final int[] records = resize(bucket, offset + record.length + (isAttached ? ATTACHMENT : 0));
+        System.arraycopy(record, 0, records, offset, record.length);
+        if (isAttached) {
+            records[offset + SHAPE] |= ATTACHED | (mayFollow ? MAY_FOLLOW : 0);
+            records[offset + record.length] = node;
+            records[offset + record.length + 1] = zone;
         }
         observer.onRecord(bucket, offset, 1);
+    }
+
+    /**
+     * Lists the extents slice by slice. An extent that is in the index during a whole scan is listed exactly once.
+     *
+     * @param cursor 0 for the first slice, then the result of the previous call.
+     * @param count  the slice ends with the bucket in which it reaches so many extents.
+     * @param ids    gets their ids.
+     * @return the cursor of the next slice; 0 after the last one.
+     */
+    public int slice(final int cursor, final int count, final LongArrayList ids) {
+        int bucket = cursor;
+        for (int listed = 0; listed < count && bucket < BUCKETS; bucket++) {
+            final int[] records = buckets[bucket];
+            for (int offset = FIRST; offset < end(records); offset = next(records, offset), listed++) {
+                ids.addLong(id(records, offset));
+            }
+        }
+        return bucket % BUCKETS;
     }
 
     /**
@@ -116,12 +183,21 @@ public final class ExtentIndex {
 
     /** Marks an extent whose move was refused, until it changes. */
     void mark(final long id, final char mark) {
+        changeShape(id, MARK_MASK, mark << MARK_SHIFT);
+    }
+
+    /** The same for its move to the attached node. */
+    void markLocalityRefused(final long id) {
+        changeShape(id, LOCALITY_REFUSED, LOCALITY_REFUSED);
+    }
+
+    private void changeShape(final long id, final int mask, final int bits) {
         final int bucket = bucketOf(id);
         final int offset = find(id);
         if (offset != 0) {
             observer.onRecord(bucket, offset, -1);
             final int[] records = buckets[bucket];
-            records[offset + SHAPE] = (records[offset + SHAPE] & ((1 << MARK_SHIFT) - 1)) | (mark << MARK_SHIFT);
+            records[offset + SHAPE] = (records[offset + SHAPE] & ~mask) | bits;
             observer.onRecord(bucket, offset, 1);
         }
     }
@@ -169,7 +245,7 @@ public final class ExtentIndex {
     }
 
     static int next(final int[] records, final int offset) {
-        return offset + SEGMENTS + width(records, offset);
+        return offset + SEGMENTS + width(records, offset) + (has(records, offset, ATTACHED) ? ATTACHMENT : 0);
     }
 
     static long id(final int[] records, final int offset) {
@@ -190,6 +266,28 @@ public final class ExtentIndex {
 
     static char markOf(final int[] records, final int offset) {
         return (char) (records[offset + SHAPE] >>> MARK_SHIFT);
+    }
+
+    /** The id of the attached node; 0: none. */
+    static int node(final int[] records, final int offset) {
+        return has(records, offset, ATTACHED) ? records[next(records, offset) - ATTACHMENT] : 0;
+    }
+
+    /** The id of the preferred zone; 0: none. */
+    static int zone(final int[] records, final int offset) {
+        return has(records, offset, ATTACHED) ? records[next(records, offset) - 1] : 0;
+    }
+
+    static boolean mayFollow(final int[] records, final int offset) {
+        return has(records, offset, MAY_FOLLOW);
+    }
+
+    static boolean isLocalityRefused(final int[] records, final int offset) {
+        return has(records, offset, LOCALITY_REFUSED);
+    }
+
+    private static boolean has(final int[] records, final int offset, final int flag) {
+        return (records[offset + SHAPE] & flag) != 0;
     }
 
     /** The ordinal of a segment's chunk; negative if the segment is stale. */

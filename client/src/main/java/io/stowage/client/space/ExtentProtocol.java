@@ -65,6 +65,7 @@ public final class ExtentProtocol {
     private final ReplyAdapter replies;
     private final SpreadReporting spread;
     private final PoolModeListing poolModes;
+    private final TieringBacklogs backlogs = new TieringBacklogs();
     private final CommandIdentity identity;
     private final long requestTimeoutNs;
 
@@ -472,7 +473,8 @@ public final class ExtentProtocol {
         }
         final SpreadMonitor monitor = new SpreadMonitor(extents, isVerified, spread.listing());
         spread.start(
-                monitor, new SpreadPublisher(monitor, states.queue(), moves, heartbeat, identity, requestTimeoutNs));
+                monitor,
+                new SpreadPublisher(monitor, states.queue(), moves, heartbeat, backlogs, identity, requestTimeoutNs));
         heartbeat.reportsSpread();
         moves.repairSpread(monitor);
     }
@@ -586,6 +588,18 @@ public final class ExtentProtocol {
     public void diskFindings(
             final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown, final DiskFinding failing) {
         heartbeat.diskFindings(stale, gone, unknown, failing);
+    }
+
+    /**
+     * Sets what sinks and pins wait for in a pool, for {@code stowage status} and {@code stowage health}. It is sent with the {@link #reportSpread spread reports}.
+     *
+     * @param pool         id.
+     * @param sinkBytes    nominal bytes of all segments of the extents that are due to sink.
+     * @param sinksRefused how many of these extents the server has refused space for.
+     * @param pinsRefused  the same of extents that should be pinned.
+     */
+    public void tieringBacklog(final int pool, final long sinkBytes, final int sinksRefused, final int pinsRefused) {
+        backlogs.set(new TieringBacklogs.Backlog(pool, sinkBytes, sinksRefused, pinsRefused));
     }
 
     /** Asks for a report as soon as may be: {@link ExtentListener#onReported} tells when it took effect. */

@@ -8,9 +8,10 @@ import static io.stowage.client.space.FleetView.POOL;
 import static io.stowage.client.space.FleetView.RACK;
 import static io.stowage.client.space.FleetView.ZONE;
 
+import java.util.function.IntToDoubleFunction;
 import org.agrona.collections.Hashing;
 
-/** Judges one extent at a time: what it survives, and whether a move would spread it better. Its copies are its segments that are current and reachable. */
+/** Judges one extent at a time: what it survives, and whether a move would spread it better or make it local. Its copies are its segments that are current and reachable. */
 final class ExtentSpread {
     /** Losses beyond this are not told apart. */
     static final int MOST_LOSSES = 3;
@@ -38,6 +39,15 @@ final class ExtentSpread {
     private int pool;
     private boolean isShared;
 
+    /** The ids of the attached node and the preferred zone; 0: none. */
+    private int node;
+
+    private int zone;
+    private boolean isLocal;
+
+    /** Copies in the preferred zone beyond its share; negative if it lacks some. */
+    private int zoneSurplus;
+
     ExtentSpread(final FleetView view) {
         this.view = view;
     }
@@ -47,6 +57,10 @@ final class ExtentSpread {
         width = ExtentIndex.width(records, offset);
         needed = ExtentIndex.needed(records, offset);
         tier = ExtentIndex.tier(records, offset);
+        node = needed == 1 ? ExtentIndex.node(records, offset) : 0;
+        zone = ExtentIndex.zone(records, offset);
+        zoneSurplus = zone == 0 ? 0 : -Math.min(width / 2 + 1, Math.max(1, width - 1));
+        isLocal = false;
         count = 0;
         pool = 0;
         for (int i = 0; i < width; i++) {
@@ -54,6 +68,8 @@ final class ExtentSpread {
             pool = pool != 0 ? pool : view.pool(segment < 0 ? ~segment : segment);
             if (segment >= 0 && view.isReachable(segment)) {
                 copies[count++] = segment;
+                isLocal |= isOnNode(count - 1);
+                zoneSurplus += isInZone(count - 1) ? 1 : 0;
             }
         }
         isShared = false;
@@ -87,6 +103,23 @@ final class ExtentSpread {
 
     int tier() {
         return tier;
+    }
+
+    boolean isAttached() {
+        return node != 0;
+    }
+
+    /** Whether a copy is on the attached node. */
+    boolean isLocal() {
+        return isLocal;
+    }
+
+    private boolean isOnNode(final int copy) {
+        return node != 0 && view.domain(copies[copy], NODE) == node;
+    }
+
+    private boolean isInZone(final int copy) {
+        return zone != 0 && view.domain(copies[copy], ZONE) == zone;
     }
 
     boolean isReadable() {
@@ -137,20 +170,22 @@ final class ExtentSpread {
 
     /**
      * The ordinal of the chunk whose segment should move, or {@link #NO_MOVE}. Of those that could meet fewer siblings elsewhere, it is the most crowded one,
-     * from the zone down: its move then helps at most levels. An extent that is being rebuilt or drained waits for the end of that.
+     * from the zone down: its move then helps at most levels. The preferred zone's share comes first, and the local replica moves last.
      */
     int bestMove() {
-        if (!isShared || isDegraded()) {
+        if ((!isShared && zoneSurplus >= 0) || !isAtRest()) {
             return NO_MOVE;
-        }
-        for (int i = 0; i < count; i++) {
-            if (view.isLeaving(copies[i]) || view.pool(copies[i]) != pool) {
-                return NO_MOVE;
-            }
         }
         int best = NO_MOVE;
         // Each extent begins at another copy, so that equally crowded chunks give alike.
         final int start = Math.floorMod(Hashing.hash(id), count);
+        if (lacksZoneShare()) {
+            for (int i = 0; i < count; i++) {
+                final int copy = (start + i) % count;
+                best = !isInZone(copy) && (best == NO_MOVE || goesFirst(copy, best)) ? copy : best;
+            }
+            return copies[best];
+        }
         for (int level = POOL; level >= NODE; level--) {
             for (int anchor = 0; anchor < count; anchor++) {
                 if (isFirst(anchor, level) && hasEmptyPart(anchor, level)) {
@@ -159,6 +194,65 @@ final class ExtentSpread {
             }
         }
         return best == NO_MOVE ? NO_MOVE : copies[best];
+    }
+
+    /** Whether it is whole, and no rebuild or drain will change it. Other moves wait for that. */
+    boolean isAtRest() {
+        for (int i = 0; i < count; i++) {
+            if (view.isLeaving(copies[i]) || view.pool(copies[i]) != pool) {
+                return false;
+            }
+        }
+        return !isDegraded();
+    }
+
+    /** Whether the preferred zone lacks a copy, and has a node that could take one. */
+    private boolean lacksZoneShare() {
+        if (zoneSurplus >= 0) {
+            return false;
+        }
+        int empty = view.openNodes(pool, tier, zone);
+        for (int i = 0; i < count; i++) {
+            empty -= isInZone(i) && isFirst(i, NODE) && view.openParts(copies[i], tier, NODE) > 0 ? 1 : 0;
+        }
+        return empty > 0;
+    }
+
+    /**
+     * The ordinal of the fullest chunk whose replica could move to the attached node and keep the spread and the zone's share, or {@link #NO_MOVE}.
+     *
+     * @param fill of a chunk, by its ordinal.
+     */
+    int localityMove(final IntToDoubleFunction fill) {
+        final int destination = view.openChunk(pool, tier, node);
+        if (node == 0 || isLocal || destination == FleetView.NO_CHUNK || !isAtRest()) {
+            return NO_MOVE;
+        }
+        int best = NO_MOVE;
+        for (int copy = 0; copy < count; copy++) {
+            if (keepsSpread(copy, destination)
+                    && (best == NO_MOVE || fill.applyAsDouble(copies[copy]) > fill.applyAsDouble(best))) {
+                best = copies[copy];
+            }
+        }
+        return best;
+    }
+
+    private boolean keepsSpread(final int copy, final int destination) {
+        for (int level = NODE; level <= ZONE; level++) {
+            int met = 0;
+            for (int other = 0; other < count; other++) {
+                met += other != copy && view.domain(copies[other], level) == view.domain(destination, level) ? 1 : 0;
+            }
+            if (met > size(copy, level) - 1) {
+                return false;
+            }
+        }
+        return view.domain(destination, ZONE) == zone || mayLeaveZone(copy);
+    }
+
+    private boolean mayLeaveZone(final int copy) {
+        return zoneSurplus > 0 || !isInZone(copy);
     }
 
     /**
@@ -170,6 +264,10 @@ final class ExtentSpread {
         final int best = bestMove();
         if (attempt == 0 || best == NO_MOVE) {
             return best;
+        }
+        if (lacksZoneShare()) {
+            // Every segment outside the zone has the same destinations.
+            return NO_MOVE;
         }
         int tried = 0;
         while (copies[tried] != best) {
@@ -223,7 +321,7 @@ final class ExtentSpread {
         int best = known;
         for (int i = 0; i < count; i++) {
             final int copy = start + i < count ? start + i : start + i - count;
-            if ((best == NO_MOVE || isMoreCrowded(copy, best)) && gains(copy, anchor, level)) {
+            if ((best == NO_MOVE || goesFirst(copy, best)) && gains(copy, anchor, level)) {
                 best = copy;
             }
         }
@@ -232,6 +330,9 @@ final class ExtentSpread {
 
     /** Whether a copy meets fewer siblings at one level, and more at none, in an empty part of another copy's domain. */
     private boolean gains(final int copy, final int anchor, final int level) {
+        if (!mayLeaveZone(copy) && (level == POOL || !isInZone(anchor))) {
+            return false;
+        }
         boolean isBetter = false;
         for (int at = ZONE; at >= NODE; at--) {
             final int now = size(copy, at) - 1;
@@ -244,7 +345,11 @@ final class ExtentSpread {
         return isBetter;
     }
 
-    private boolean isMoreCrowded(final int copy, final int other) {
+    /** The more crowded one, but the local replica last. */
+    private boolean goesFirst(final int copy, final int other) {
+        if (isOnNode(copy) != isOnNode(other)) {
+            return isOnNode(other);
+        }
         for (int at = ZONE; at >= NODE; at--) {
             if (size(copy, at) != size(other, at)) {
                 return size(copy, at) > size(other, at);

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.function.IntPredicate;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.collections.Long2LongHashMap;
 
 /** All chunks at one moment, in arrays by the ordinals of an {@link ExtentIndex}: what one count of the extents rests on. Immutable. */
 final class FleetView {
@@ -20,6 +21,8 @@ final class FleetView {
 
     /** The level above the zones. */
     static final int POOL = LEVELS;
+
+    static final int NO_CHUNK = -1;
 
     private static final int TIERS = 2;
     private static final int STRIDE = POOL + 1;
@@ -36,6 +39,12 @@ final class FleetView {
     private final int[] domains;
     private final int[] openParts;
     private final int checks;
+
+    /** By tier, then by pool and node: the ordinal of a chunk there that takes segments. */
+    private final Long2LongHashMap[] openChunks = {new Long2LongHashMap(NO_CHUNK), new Long2LongHashMap(NO_CHUNK)};
+
+    /** By tier, then by pool and zone: how many nodes have such a chunk. */
+    private final Long2LongCounterMap[] openNodes = {new Long2LongCounterMap(0), new Long2LongCounterMap(0)};
 
     FleetView(
             final Collection<ChunkLocation> chunks,
@@ -72,6 +81,10 @@ final class FleetView {
         final Long2LongCounterMap[] open = new Long2LongCounterMap[STRIDE];
         Arrays.setAll(open, _ -> new Long2LongCounterMap(0));
         for (final ChunkLocation chunk : chunks) {
+            if (chunk.takesSegments(tier)
+                    && openChunks[tier].put(key(chunk, NODE), index.ordinal(chunk.id())) == NO_CHUNK) {
+                openNodes[tier].incrementAndGet(key(chunk, ZONE));
+            }
             // The first open part of a domain makes that an open part of the next one.
             boolean isNew = chunk.takesSegments(tier);
             for (int level = CHUNK; level <= POOL && isNew; level++) {
@@ -132,6 +145,16 @@ final class FleetView {
 
     int domain(final int ordinal, final int level) {
         return domains[ordinal * STRIDE + level];
+    }
+
+    /** The ordinal of a chunk of a node that takes segments, or {@link #NO_CHUNK}. */
+    int openChunk(final int pool, final int tier, final int node) {
+        return (int) openChunks[tier].get(Hashing.compoundKey(pool, node));
+    }
+
+    /** How many nodes of a zone take segments. */
+    int openNodes(final int pool, final int tier, final int zone) {
+        return (int) openNodes[tier].get(Hashing.compoundKey(pool, zone));
     }
 
     /** How many parts of a chunk's domain, one level down, have a chunk of its pool that takes segments. For the chunk itself: 1 if it takes them. */

@@ -4,6 +4,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Tier;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>A few segments of each chunk wait at a time; the server's slots bound how many run.
  *   <li>One segment of an extent moves at a time, so that each is placed beside the one before.
  *   <li>A segment that is refused gives its turn to another. Each is tried once a plan, and each plan tries them in another order.
+ *   <li>Replicas on their attached node are tried last.
  *   <li>A segment that was moved stays where it is while the run lasts.
  * </ul>
  *
  * <p>With {@link ExtentProtocol#reportSpread} it also repairs poor spread, before balance: it moves a segment wherever the topology offers a chunk on which that
  * would share a failure domain with fewer of its siblings. Such moves are {@link Reposition#isForSpread}, and begin and end like the others.
+ * Next come the moves that bring a replica to the node to which its extent is {@link ExtentIndex#attach attached}; they are {@link Reposition#isForLocality}.
  *
  * <p>Allocates only while there is something to move. Not thread-safe.
  */
@@ -56,6 +60,9 @@ public final class MovePicker {
 
         /** Those before {@link #untried} have not had their turn. Null until they are needed. */
         private long @Nullable [] extents;
+
+        /** Local replicas that the first round has passed over; null in the second round. */
+        private @Nullable LongArrayList local = new LongArrayList();
 
         private int untried = Integer.MAX_VALUE;
         private int waiting;
@@ -123,7 +130,9 @@ public final class MovePicker {
             picks.remove(extent);
             quota.waiting--;
             quota.leftBytes += bytes;
-            if (move.reason() == Reason.NOTHING_TO_BALANCE || ++quota.refusals >= REFUSALS) {
+            if (move.reason() == Reason.NOTHING_TO_BALANCE
+                    || (move.reason() == Reason.REPLICA_IS_LOCAL && quota.local == null)
+                    || ++quota.refusals >= REFUSALS) {
                 close(quota);
             }
             schedule(quota);
@@ -144,7 +153,10 @@ public final class MovePicker {
     private long plan;
     private int idlePlans;
     private boolean isReportDue;
-    private @Nullable SpreadPicker spread;
+    private @Nullable SpreadMonitor monitor;
+
+    /** By {@link Goal}; none without a monitor. */
+    private GoalPicker[] goals = {};
 
     MovePicker(
             final MovableSegments segments,
@@ -167,17 +179,29 @@ public final class MovePicker {
         if (pick != null) {
             pick.withdraw();
         }
-        if (spread != null) {
-            spread.withdraw(extent);
+        for (final GoalPicker picker : goals) {
+            picker.withdraw(extent);
         }
     }
 
-    void repairSpread(final SpreadMonitor monitor) {
-        spread = new SpreadPicker(monitor, segments, queue, picks::containsKey);
+    void repairSpread(final SpreadMonitor newMonitor) {
+        monitor = newMonitor;
+        goals = Arrays.stream(Goal.values())
+                .map(goal -> new GoalPicker(goal, newMonitor, segments, queue, this::isPicked, extentBytes))
+                .toArray(GoalPicker[]::new);
+    }
+
+    private boolean isPicked(final long extent) {
+        for (final GoalPicker picker : goals) {
+            if (picker.isPicked(extent)) {
+                return true;
+            }
+        }
+        return picks.containsKey(extent);
     }
 
     int movedForSpread(final int pool, final int tier) {
-        return spread == null ? 0 : spread.moved(pool, tier);
+        return monitor == null ? 0 : goals[Goal.SPREAD.ordinal()].moved(pool, tier);
     }
 
     /** What is left of the plan before is void. */
@@ -201,7 +225,11 @@ public final class MovePicker {
     }
 
     int poll(final long nowNs) {
-        return (spread == null ? 0 : spread.poll(nowNs)) + pickForBalance();
+        int work = 0;
+        for (final GoalPicker picker : goals) {
+            work += picker.poll(nowNs);
+        }
+        return work + pickForBalance();
     }
 
     /** Lists one chunk at most: the walk over its extents may be long. */
@@ -214,6 +242,7 @@ public final class MovePicker {
                 due.remove().isDue = false;
             } else if (quota.extents != null) {
                 pick(quota, draw(quota, quota.extents));
+                beginSecondRound(quota);
             } else if (hasListed) {
                 break;
             } else {
@@ -232,6 +261,14 @@ public final class MovePicker {
         return looks;
     }
 
+    private static void beginSecondRound(final Quota quota) {
+        if (quota.untried == 0 && quota.local != null) {
+            quota.extents = quota.local.toLongArray();
+            quota.untried = quota.extents.length;
+            quota.local = null;
+        }
+    }
+
     /** One step of a Fisher-Yates shuffle. */
     private long draw(final Quota quota, final long[] extents) {
         final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.place.chunk, quota.untried));
@@ -243,9 +280,11 @@ public final class MovePicker {
 
     private void pick(final Quota quota, final long extent) {
         final int chunk = quota.place.chunk;
-        if (picks.containsKey(extent)
-                || (spread != null && spread.isPicked(extent))
-                || moved.contains(new Segment(extent, chunk))) {
+        if (isPicked(extent) || moved.contains(new Segment(extent, chunk))) {
+            return;
+        }
+        if (quota.local != null && monitor != null && monitor.isLocal(extent, chunk)) {
+            quota.local.addLong(extent);
             return;
         }
         final Reposition move = segments.move(extent, chunk);

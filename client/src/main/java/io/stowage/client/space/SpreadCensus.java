@@ -25,10 +25,15 @@ final class SpreadCensus {
         int extents;
         int unreadable;
         int degraded;
-        int movesWaiting;
-        int movesRefused;
+        int local;
+        int remote;
 
-        private Row(final int pool, final int tier) {
+        /** By {@link Goal}. */
+        final int[] waiting = new int[Goal.values().length];
+
+        final int[] refused = new int[Goal.values().length];
+
+        Row(final int pool, final int tier) {
             this.pool = pool;
             this.tier = tier;
         }
@@ -48,10 +53,7 @@ final class SpreadCensus {
     private final ExtentSpread extent;
     private final List<Row> rows = new ArrayList<>();
     private final Answer[] answers = new Answer[CHECKS];
-    private final int[] waitingByBucket = new int[ExtentIndex.BUCKETS];
-    private final int[] refusedByBucket = new int[ExtentIndex.BUCKETS];
-    private int poorExtents;
-    private int waitingExtents;
+    private final MoveBacklog[] backlogs = {new MoveBacklog(), new MoveBacklog()};
     private int scanned;
 
     SpreadCensus(final ExtentIndex index, final FleetView view) {
@@ -96,20 +98,34 @@ final class SpreadCensus {
         }
         row.unreadable += extent.isReadable() ? 0 : sign;
         row.degraded += extent.isDegraded() ? sign : 0;
-        if (extent.bestMove() != ExtentSpread.NO_MOVE) {
-            poorExtents += sign;
-            if (isRefused(records, offset)) {
-                row.movesRefused += sign;
-                refusedByBucket[bucket] += sign;
-            } else {
-                row.movesWaiting += sign;
-                waitingByBucket[bucket] += sign;
-                waitingExtents += sign;
-            }
-        }
+        row.local += extent.isLocal() ? sign : 0;
+        row.remote += extent.isAttached() && !extent.isLocal() ? sign : 0;
+        count(Goal.SPREAD, row, bucket, offset, sign);
+        count(Goal.LOCALITY, row, bucket, offset, sign);
         for (int checks = extent.isReadable() ? extent.stopping() : 0; checks != 0; checks &= checks - 1) {
             answer(Integer.numberOfTrailingZeros(checks), sign);
         }
+    }
+
+    private void count(final Goal goal, final Row row, final int bucket, final int offset, final int sign) {
+        final int[] records = index.records(bucket);
+        if (wantsMove(goal, records, offset)) {
+            final boolean isRefused = isRefused(goal, records, offset);
+            (isRefused ? row.refused : row.waiting)[goal.ordinal()] += sign;
+            backlog(goal).count(bucket, isRefused, sign);
+        }
+    }
+
+    /** Of the extent that was {@link #judge judged} last. Its locality waits for its spread, unless that move was refused. */
+    boolean wantsMove(final Goal goal, final int[] records, final int offset) {
+        if (goal == Goal.SPREAD) {
+            return extent.bestMove() != ExtentSpread.NO_MOVE;
+        }
+        return extent.isAttached()
+                && !extent.isLocal()
+                && ExtentIndex.mayFollow(records, offset)
+                && extent.isAtRest()
+                && (isRefused(Goal.SPREAD, records, offset) || extent.bestMove() == ExtentSpread.NO_MOVE);
     }
 
     private void answer(final int check, final int sign) {
@@ -156,26 +172,22 @@ final class SpreadCensus {
         return rows;
     }
 
+    boolean hasExtents(final int pool, final int tier) {
+        return rows.stream().anyMatch(row -> row.pool == pool && row.tier == tier && row.extents > 0);
+    }
+
     Answer answer(final int check) {
         return answers[check];
     }
 
-    /** Extents that a move would spread better. */
-    int poorExtents() {
-        return poorExtents;
+    MoveBacklog backlog(final Goal goal) {
+        return backlogs[goal.ordinal()];
     }
 
-    /** Whether the move of any of these has not been refused. */
-    boolean hasWaitingExtents() {
-        return waitingExtents > 0;
-    }
-
-    boolean hasPoorExtents(final int bucket, final boolean refusedToo) {
-        return waitingByBucket[bucket] > 0 || (refusedToo && refusedByBucket[bucket] > 0);
-    }
-
-    boolean isRefused(final int[] records, final int offset) {
-        return ExtentIndex.markOf(records, offset) == view.refusalMark();
+    boolean isRefused(final Goal goal, final int[] records, final int offset) {
+        return goal == Goal.SPREAD
+                ? ExtentIndex.markOf(records, offset) == view.refusalMark()
+                : ExtentIndex.isLocalityRefused(records, offset);
     }
 
     /** Judges an extent by this view; valid until the index changes or the next call. */

@@ -20,6 +20,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
     private final IntPredicate isVerified;
     private final ChunkListing listing;
     private final Int2ObjectHashMap<ChunkLocation> chunks = new Int2ObjectHashMap<>();
+    private final ChunkFills fills = new ChunkFills();
 
     /** Of the last complete listing of this session; 0: there is none, or the server is below feature level 4. */
     private long safetyVersion;
@@ -55,6 +56,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
     @Override
     public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
         put(ChunkLocation.of(row));
+        fills.onChunk(row);
     }
 
     @Override
@@ -129,6 +131,19 @@ final class SpreadMonitor implements ChunkListing.Listener {
     /** Changes whenever the census may have. */
     long revision() {
         return revision;
+    }
+
+    ChunkFills fills() {
+        return fills;
+    }
+
+    /** Whether a chunk is on the node to which an extent is attached. */
+    boolean isLocal(final long extent, final int chunkId) {
+        final int offset = index.find(extent);
+        final ChunkLocation chunk = chunks.get(chunkId);
+        return offset != 0
+                && chunk != null
+                && ExtentIndex.node(index.records(ExtentIndex.bucketOf(extent)), offset) == chunk.node();
     }
 
     ExtentIndex index() {

@@ -25,6 +25,7 @@ final class SpreadPublisher {
     private final RepositionQueue queue;
     private final MoveQuotas moves;
     private final Heartbeat heartbeat;
+    private final TieringBacklogs backlogs;
     private final CommandIdentity identity;
     private final long timeoutNs;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(512);
@@ -46,12 +47,14 @@ final class SpreadPublisher {
             final RepositionQueue queue,
             final MoveQuotas moves,
             final Heartbeat heartbeat,
+            final TieringBacklogs backlogs,
             final CommandIdentity identity,
             final long timeoutNs) {
         this.monitor = monitor;
         this.queue = queue;
         this.moves = moves;
         this.heartbeat = heartbeat;
+        this.backlogs = backlogs;
         this.identity = identity;
         this.timeoutNs = timeoutNs;
     }
@@ -78,7 +81,8 @@ final class SpreadPublisher {
         if (census == null || (awaited != NONE && sinceNs < timeoutNs)) {
             return 0;
         }
-        final long revision = monitor.revision() + queue.rebuilds().revision() + heartbeat.recoverChanges();
+        final long revision =
+                monitor.revision() + queue.rebuilds().revision() + heartbeat.recoverChanges() + backlogs.revision();
         final boolean isDue = awaited != NONE || sinceNs >= (revision == sentRevision ? UNCHANGED_NS : CHANGED_NS);
         if (!isDue && revision == seenRevision) {
             return 0;
@@ -107,10 +111,16 @@ final class SpreadPublisher {
         Blank.message(report, buffer, messageHeader)
                 .safetyVersion(exact(census.view().safetyVersion()));
         final ReportSpreadEncoder.RowsEncoder rows =
-                report.rowsCount(census.rows().size());
+                report.rowsCount(census.rows().size() + backlogs.all().size());
         for (final SpreadCensus.Row row : census.rows()) {
             if (row.extents > 0) {
                 encode(rows.next(), row);
+            }
+        }
+        for (final TieringBacklogs.Backlog backlog : backlogs.all()) {
+            // A refused pin needs the row even if no extent is in that tier.
+            if (!census.hasExtents(backlog.pool(), Tier.PERFORMANCE.value())) {
+                encode(rows.next(), new SpreadCensus.Row(backlog.pool(), Tier.PERFORMANCE.value()));
             }
         }
         rows.resetCountToIndex();
@@ -138,17 +148,19 @@ final class SpreadPublisher {
                 .tier(Tier.get((short) exact(row.tier)))
                 .unreadable(count(row.unreadable))
                 .degraded(count(row.degraded))
-                .movesWaiting(count(row.movesWaiting))
-                .movesRefused(count(row.movesRefused))
+                .movesWaiting(count(row.waiting[Goal.SPREAD.ordinal()]))
+                .movesRefused(count(row.refused[Goal.SPREAD.ordinal()]))
                 .movesDone(count(moves.movedForSpread(row.pool, row.tier)))
                 .rebuilds(count(rebuilds(row)))
-                .local(0)
-                .remote(0)
-                .localityWaiting(0)
-                .localityRefused(0)
-                .sinkBytes(0)
-                .sinksRefused(0)
-                .pinsRefused(0);
+                .local(count(row.local))
+                .remote(count(row.remote))
+                .localityWaiting(count(row.waiting[Goal.LOCALITY.ordinal()]))
+                .localityRefused(count(row.refused[Goal.LOCALITY.ordinal()]));
+        final TieringBacklogs.Backlog backlog =
+                row.tier == Tier.PERFORMANCE.value() ? backlogs.of(row.pool) : TieringBacklogs.Backlog.none(row.pool);
+        target.sinkBytes(backlog.sinkBytes())
+                .sinksRefused(count(backlog.sinksRefused()))
+                .pinsRefused(count(backlog.pinsRefused()));
     }
 
     /** An application that runs its own rebuilds names no pool, so they count in each. */

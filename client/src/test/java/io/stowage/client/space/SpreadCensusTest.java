@@ -176,7 +176,7 @@ class SpreadCensusTest {
             assertThat(slices).isGreaterThan(3);
         }
         assertThat(census.rows()).usingRecursiveComparison().isEqualTo(fresh.rows());
-        assertThat(census.rows().getFirst().movesRefused).isPositive();
+        assertThat(census.rows().getFirst().refused[Goal.SPREAD.ordinal()]).isPositive();
     }
 
     @Test

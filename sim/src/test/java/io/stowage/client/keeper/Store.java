@@ -67,6 +67,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     private static final short SPARE_LOW = 1;
 
     final MemoryDisks disks;
+    final KeeperSettings settings = new KeeperSettings();
     final List<String> errors = new ArrayList<>();
     final List<Chunk> heard = new ArrayList<>();
     final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
@@ -126,6 +127,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     Store(final int diskCount, final Random random) {
         disks = new MemoryDisks(random);
+        settings.compareIntervalNs = TimeUnit.MILLISECONDS.toNanos(COMPARE_MS);
+        settings.chunkListener = heard::add;
+        settings.maxCopies = Integer.MAX_VALUE;
         server = newServer();
         for (int i = 0; i < diskCount; i++) {
             addDisk();
@@ -262,18 +266,13 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     // ----------------------------------------------------------------------------------------------------
 
     private Keeper newKeeper() {
-        return new Keeper(
-                table,
-                disks,
-                TimeUnit.MILLISECONDS.toNanos(COMPARE_MS),
-                heard::add,
-                error -> errors.add(error.getMessage()));
+        return new Keeper(table, disks, settings, error -> errors.add(error.getMessage()));
     }
 
     private ExtentProtocol newProtocol() {
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
         final ExtentProtocol started = new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
-        keeper.attach(started, true);
+        keeper.attach(started);
         return started;
     }
 
@@ -405,7 +404,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     // ----------------------------------------------------------------------------------------------------
 
     CompletableFuture<Extent> allocate(final ExtentKind kind) {
-        return keeper.allocate(++lastExtent, kind, nowNs());
+        return keeper.allocate(++lastExtent, ExtentPolicy.of(kind), nowNs());
     }
 
     /** New extents, each written once. */

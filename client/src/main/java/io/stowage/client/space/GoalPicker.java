@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -12,10 +13,10 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the moves that repair poor spread. It passes over the buckets of the index in which the census counts such extents, and keeps a bounded number of moves
+ * Picks the moves for one {@link Goal}. It passes over the buckets of the index in which the census counts extents that want one, and keeps a bounded number of moves
  * in the queue. An extent whose move fails, or is refused for each of its segments, is marked, so that it holds up neither the others nor balance, and is tried again after a pause.
  */
-final class SpreadPicker {
+final class GoalPicker {
     /** Moves that wait for their turn. */
     private static final int WAITING = 64;
 
@@ -24,21 +25,29 @@ final class SpreadPicker {
 
     private static final int LOOKS_PER_POLL = 256;
     private static final long PASS_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long SUSPENDED_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FIRST_SUSPENSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** Which of the segments of an extent is asked for; see {@link ExtentSpread#move}. */
     private record Attempt(long extent, int number) {}
 
+    /** The server grants no such moves in a tier of a pool. After each pause, one move asks whether it does again. */
+    private record Suspension(long untilNs, long pauseNs) {}
+
     private final class Move implements Pick {
         private final long extent;
         private final int attempt;
         private final long place;
         private final Reposition reposition;
+        private final int source;
+        private final long bytes;
         private boolean isWithdrawn;
 
-        private Move(final long extent, final int attempt, final long place, final Reposition reposition) {
+        private Move(
+                final long extent, final int attempt, final long place, final int source, final Reposition reposition) {
+            this.source = source;
+            bytes = reposition.nominalBytes(extentBytes.getAsLong());
             this.extent = extent;
             this.attempt = attempt;
             this.place = place;
@@ -53,7 +62,7 @@ final class SpreadPicker {
         @Override
         public void onGranted() {
             waiting--;
-            isSuspended = false;
+            suspensions.remove(place);
         }
 
         @Override
@@ -61,22 +70,30 @@ final class SpreadPicker {
             picks.remove(extent);
             if (succeeded) {
                 moved.incrementAndGet(place);
+                monitor.fills().add(reposition.destination(), tier(), bytes);
                 refusals = 0;
                 retryNs = FIRST_RETRY_NS;
             } else {
+                monitor.fills().add(source, tier(), bytes);
                 refuse(extent);
             }
         }
 
+        private int tier() {
+            return SpaceClass.tier(reposition.spaceClass()).value();
+        }
+
         @Override
         public void onDropped() {
+            monitor.fills().add(source, tier(), bytes);
             picks.remove(extent);
             waiting--;
-            if (reposition.reason() == Reason.SPREAD_REPAIR_SUSPENDED) {
-                isSuspended = true;
-                resumeAtNs = nowNs + SUSPENDED_NS;
+            if (reposition.reason() == goal.suspension) {
+                if (!suspensions.containsKey(place)) {
+                    suspensions.put(place, new Suspension(nowNs + FIRST_SUSPENSION_NS, FIRST_SUSPENSION_NS));
+                }
             } else if (!isWithdrawn) {
-                isSuspended = false;
+                suspensions.remove(place);
                 if (reposition.reason() == Reason.SPREAD_NOT_IMPROVED) {
                     nextAttempts.add(new Attempt(extent, attempt + 1));
                 } else {
@@ -86,14 +103,16 @@ final class SpreadPicker {
         }
     }
 
+    private final Goal goal;
     private final SpreadMonitor monitor;
     private final ExtentIndex index;
     private final MovableSegments segments;
     private final RepositionQueue queue;
-    private final LongPredicate isMovedForBalance;
+    private final LongPredicate isPickedByAny;
+    private final LongSupplier extentBytes;
     private final Long2ObjectHashMap<Move> picks = new Long2ObjectHashMap<>();
 
-    /** The poor extents of the bucket at hand. */
+    /** The extents of the bucket at hand that want a move. */
     private final LongArrayList candidates = new LongArrayList();
 
     /** Extents of which one segment has found no destination, so that another has its turn. */
@@ -102,13 +121,13 @@ final class SpreadPicker {
     /** Segments moved since the present repair began, by pool and tier. */
     private final Long2LongCounterMap moved = new Long2LongCounterMap(0);
 
+    /** By pool and tier. */
+    private final Long2ObjectHashMap<Suspension> suspensions = new Long2ObjectHashMap<>();
+
     private @Nullable SpreadCensus census;
     private boolean isRepairing;
     private int waiting;
     private int refusals;
-
-    /** The server grants no such moves at present: one at a time asks whether it does again. */
-    private boolean isSuspended;
 
     private int bucket;
     private int bucketsLeft;
@@ -118,15 +137,19 @@ final class SpreadPicker {
     private long retryAtNs;
     private long retryNs = FIRST_RETRY_NS;
 
-    SpreadPicker(
+    GoalPicker(
+            final Goal goal,
             final SpreadMonitor monitor,
             final MovableSegments segments,
             final RepositionQueue queue,
-            final LongPredicate isMovedForBalance) {
+            final LongPredicate isPickedByAny,
+            final LongSupplier extentBytes) {
+        this.goal = goal;
+        this.extentBytes = extentBytes;
         this.monitor = monitor;
         this.segments = segments;
         this.queue = queue;
-        this.isMovedForBalance = isMovedForBalance;
+        this.isPickedByAny = isPickedByAny;
         index = monitor.index();
     }
 
@@ -149,13 +172,14 @@ final class SpreadPicker {
     int poll(final long timeNs) {
         nowNs = timeNs;
         final SpreadCensus newest = monitor.census();
-        if (newest == null || newest.poorExtents() == 0) {
+        if (newest == null || newest.backlog(goal).isEmpty()) {
             isRepairing &= newest == null;
             return 0;
         }
         if (!isRepairing) {
             isRepairing = true;
             moved.clear();
+            suspensions.clear();
             resumeAtNs = nowNs;
         }
         if (!newest.equals(census)) {
@@ -169,8 +193,7 @@ final class SpreadPicker {
 
     private int pick(final SpreadCensus counts) {
         int looks = 0;
-        for (int work = 0;
-                waiting < (isSuspended ? 1 : WAITING) && looks < LOOKS_PER_POLL && work < SpreadCensus.SLICE; ) {
+        for (int work = 0; waiting < WAITING && looks < LOOKS_PER_POLL && work < SpreadCensus.SLICE; ) {
             if (!nextAttempts.isEmpty()) {
                 final Attempt next = nextAttempts.remove();
                 pick(counts, next.extent, next.number);
@@ -193,12 +216,31 @@ final class SpreadPicker {
     private void beginPass(final SpreadCensus counts) {
         resumeAtNs = nowNs + PASS_PAUSE_NS;
         isRetrying = nowNs - retryAtNs >= 0;
-        bucketsLeft = isRetrying || counts.hasWaitingExtents() ? ExtentIndex.BUCKETS : 0;
+        bucketsLeft = hasWork(counts) ? ExtentIndex.BUCKETS : 0;
         if (isRetrying) {
             refusals = 0;
             retryAtNs = nowNs + retryNs;
             retryNs = Math.min(LONGEST_RETRY_NS, 2 * retryNs);
         }
+    }
+
+    private boolean hasWork(final SpreadCensus counts) {
+        for (final SpreadCensus.Row row : counts.rows()) {
+            final int extents = row.waiting[goal.ordinal()] + (isRetrying ? row.refused[goal.ordinal()] : 0);
+            if (extents > 0 && !isSuspended(Hashing.compoundKey(row.pool, row.tier))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isSuspended(final long place) {
+        final Suspension suspension = suspensions.get(place);
+        return suspension != null && nowNs - suspension.untilNs < 0;
+    }
+
+    private static long place(final ExtentSpread extent) {
+        return Hashing.compoundKey(extent.pool(), extent.tier());
     }
 
     /** Returns the work done. */
@@ -210,10 +252,11 @@ final class SpreadPicker {
         }
         int work = 0;
         final int[] records = index.records(bucket);
-        final int end = counts.hasPoorExtents(bucket, isRetrying) ? ExtentIndex.end(records) : 0;
+        final int end = counts.backlog(goal).hasExtents(bucket, isRetrying) ? ExtentIndex.end(records) : 0;
         for (int offset = ExtentIndex.FIRST; offset < end; offset = ExtentIndex.next(records, offset)) {
-            if ((isRetrying || !counts.isRefused(records, offset))
-                    && counts.judge(records, offset).bestMove() != ExtentSpread.NO_MOVE) {
+            if ((isRetrying || !counts.isRefused(goal, records, offset))
+                    && !isSuspended(place(counts.judge(records, offset)))
+                    && counts.wantsMove(goal, records, offset)) {
                 candidates.addLong(ExtentIndex.id(records, offset));
             }
             work += SpreadCensus.cost(records, offset);
@@ -223,32 +266,43 @@ final class SpreadPicker {
 
     private void pick(final SpreadCensus counts, final long id, final int attempt) {
         final int offset = index.find(id);
-        if (offset == 0 || picks.containsKey(id) || isMovedForBalance.test(id)) {
+        if (offset == 0 || isPickedByAny.test(id)) {
             return;
         }
-        final ExtentSpread extent = counts.judge(index.records(ExtentIndex.bucketOf(id)), offset);
-        final int source = extent.move(attempt);
-        if (source == ExtentSpread.NO_MOVE) {
-            if (attempt > 0) {
-                refuse(id);
-            }
+        final int[] records = index.records(ExtentIndex.bucketOf(id));
+        final ExtentSpread extent = counts.judge(records, offset);
+        final long place = place(extent);
+        final int tier = extent.tier();
+        if (!counts.wantsMove(goal, records, offset) || isSuspended(place)) {
             return;
         }
-        final long place = Hashing.compoundKey(extent.pool(), extent.tier());
-        final Reposition reposition = segments.move(id, index.chunkId(source));
+        final int source = goal == Goal.SPREAD
+                ? extent.move(attempt)
+                : extent.localityMove(ordinal -> monitor.fills().fill(index.chunkId(ordinal), tier));
+        final Reposition reposition = source == ExtentSpread.NO_MOVE ? null : segments.move(id, index.chunkId(source));
         if (reposition == null) {
             refuse(id);
             return;
         }
-        final Move move = new Move(id, attempt, place, reposition);
-        queue.add(reposition.forSpread());
+        final Move move = new Move(id, attempt, place, index.chunkId(source), reposition);
+        queue.add(goal == Goal.SPREAD ? reposition.forSpread() : reposition.forLocality());
         reposition.pick = move;
         picks.put(id, move);
+        monitor.fills().add(move.source, tier, -move.bytes);
         waiting++;
+        final Suspension last = suspensions.get(place);
+        if (last != null) {
+            final long pauseNs = Math.min(goal.longestSuspensionNs, 2 * last.pauseNs);
+            suspensions.put(place, new Suspension(nowNs + pauseNs, pauseNs));
+        }
     }
 
     private void refuse(final long extent) {
         refusals++;
-        index.mark(extent, Objects.requireNonNull(census).view().refusalMark());
+        if (goal == Goal.SPREAD) {
+            index.mark(extent, Objects.requireNonNull(census).view().refusalMark());
+        } else {
+            index.markLocalityRefused(extent);
+        }
     }
 }

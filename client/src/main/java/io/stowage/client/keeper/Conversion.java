@@ -1,0 +1,69 @@
+package io.stowage.client.keeper;
+
+import java.util.List;
+
+/**
+ * A request to give an extent another kind: to sink, elevate, pin or unpin it, or to make it thin. Space is already
+ * reserved for it. May be read from any thread.
+ */
+public final class Conversion {
+    private final Extent extent;
+    private final ExtentKind target;
+    private final List<Chunk> sources;
+    private final List<Chunk> destinations;
+    private volatile boolean isCancelled;
+
+    Conversion(
+            final Extent extent, final ExtentKind target, final List<Chunk> sources, final List<Chunk> destinations) {
+        this.extent = extent;
+        this.target = target;
+        this.sources = sources;
+        this.destinations = destinations;
+    }
+
+    /** {@return the extent, as the table had it when the conversion began; at generation 0 it may have no data} */
+    public Extent extent() {
+        return extent;
+    }
+
+    /** {@return the new kind} */
+    public ExtentKind target() {
+        return target;
+    }
+
+    /**
+     * {@return the chunks of all old segments, in order of preference; read the first {@link ExtentKind#needed}, whose
+     * shard indexes {@link Extent#indexOf} returns}
+     */
+    public List<Chunk> sources() {
+        return sources;
+    }
+
+    /**
+     * {@return the chunks of the new segments, in shard order; replace any data that they have of this extent in the
+     * new tier}
+     */
+    public List<Chunk> destinations() {
+        return destinations;
+    }
+
+    /**
+     * {@return whether the segments stay where they are and only their space class changes; if so, inform the daemons
+     * and return the extent's generation}
+     */
+    public boolean isInPlace() {
+        return target.tier() == extent.kind().tier();
+    }
+
+    /**
+     * {@return whether the extent was deleted or needs a repair, or the server was unreachable for too long; a
+     * long-running conversion should then stop and fail}
+     */
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    void cancel() {
+        isCancelled = true;
+    }
+}

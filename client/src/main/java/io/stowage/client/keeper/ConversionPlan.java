@@ -1,0 +1,96 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Tier;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conversion that an extent's policy calls for. It holds only for the layout that it was made for.
+ *
+ * @param from     the extent's present kind.
+ * @param segments its present segments.
+ * @param pool     the pool of their chunks, in which the extent stays.
+ */
+record ConversionPlan(Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
+    enum Step {
+        SINK(CommandKind.SINK, Purpose.SINK),
+        ELEVATE(CommandKind.ELEVATE, Purpose.ELEVATE),
+        /** Elevates into the prioritized share. */
+        PIN(null, Purpose.ELEVATE),
+        /** Changes the priority in place. */
+        RECLASSIFY(null, Purpose.RECLASSIFY),
+        /** Makes the segments thin in place. */
+        THIN(null, null);
+
+        /** The quota from which it takes a slot, if any. */
+        final @Nullable CommandKind quota;
+
+        /** Under which it reserves space, if it does. */
+        final @Nullable Purpose purpose;
+
+        Step(final @Nullable CommandKind quota, final @Nullable Purpose purpose) {
+            this.quota = quota;
+            this.purpose = purpose;
+        }
+    }
+
+    /**
+     * Null if the extent is as its policy wants it.
+     *
+     * @param isDue whether the extent should change its tier, if the policy allows both.
+     */
+    static @Nullable ConversionPlan of(
+            final Extent extent, final ExtentPolicy policy, final int pool, final boolean isDue) {
+        final ExtentKind kind = extent.kind();
+        final boolean isFast = kind.tier() == Tier.PERFORMANCE;
+        final ExtentKind here = policy.kindIn(kind.tier());
+        final ExtentKind there = isFast ? policy.capacity() : policy.performance();
+        if (there != null && (here == null || isDue)) {
+            final Step step = isFast ? Step.SINK : policy.isPinned() ? Step.PIN : Step.ELEVATE;
+            return new ConversionPlan(step, kind, extent.segments(), there, pool);
+        }
+        if (here == null) {
+            return null;
+        }
+        final Priority priority = SpaceClass.priority(here.spaceClass());
+        final boolean isThin = SpaceClass.provision(kind.spaceClass()) == Provision.THIN;
+        final int spaceClass =
+                SpaceClass.of(kind.tier(), isThin ? Provision.THIN : SpaceClass.provision(here.spaceClass()), priority);
+        if (spaceClass == kind.spaceClass()) {
+            return null;
+        }
+        return new ConversionPlan(
+                priority == SpaceClass.priority(kind.spaceClass()) ? Step.THIN : Step.RECLASSIFY,
+                kind,
+                extent.segments(),
+                new ExtentKind(
+                        spaceClass,
+                        kind.segmentBytes(),
+                        kind.segments(),
+                        kind.dataShards(),
+                        kind.pool(),
+                        here.priority()),
+                pool);
+    }
+
+    boolean isInPlace() {
+        return from.tier() == target.tier();
+    }
+
+    boolean pins() {
+        return step != Step.THIN && ExtentPolicy.of(target).isPinned();
+    }
+
+    boolean fits(final @Nullable Extent extent) {
+        return extent != null && extent.kind().equals(from) && extent.segments().equals(segments);
+    }
+
+    List<Integer> chunks() {
+        return segments.stream().map(Segment::chunk).toList();
+    }
+}

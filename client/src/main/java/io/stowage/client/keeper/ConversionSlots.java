@@ -1,0 +1,66 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.CommandKind;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the quota slots of sinks and elevates, and reports to the server how many conversions wait for one. */
+final class ConversionSlots {
+    /** @param chunk 0 for an elevate, whose quota is that of the cluster. */
+    record Slot(CommandKind kind, int chunk) {}
+
+    private final Map<Slot, Integer> held = new HashMap<>();
+    private final Set<Integer> unfitOwners = new HashSet<>();
+    private Map<Slot, Integer> wanted = new HashMap<>();
+    private Map<Slot, Integer> reported = new HashMap<>();
+
+    void onLeaseHint(final int chunk, final boolean mayOwn) {
+        if (mayOwn) {
+            unfitOwners.remove(chunk);
+        } else {
+            unfitOwners.add(chunk);
+        }
+    }
+
+    /** Takes a slot, for a sink at the least busy of its chunks that has one. Without one, the conversion counts as waiting in the next {@link #report}. */
+    @Nullable
+    Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
+        final List<Integer> fit =
+                chunks.stream().filter(chunk -> !unfitOwners.contains(chunk)).toList();
+        final List<Slot> choices = (kind == CommandKind.ELEVATE ? List.of(0) : fit.isEmpty() ? chunks : fit)
+                .stream()
+                        .map(chunk -> new Slot(kind, chunk))
+                        .sorted(Comparator.comparingInt(
+                                slot -> held.getOrDefault(slot, 0) + wanted.getOrDefault(slot, 0)))
+                        .toList();
+        for (final Slot slot : choices) {
+            if (protocol.tryAcquireSlot(kind, slot.chunk)) {
+                held.merge(slot, 1, Integer::sum);
+                return slot;
+            }
+        }
+        wanted.merge(choices.getFirst(), 1, Integer::sum);
+        return null;
+    }
+
+    void release(final ExtentProtocol protocol, final Slot slot) {
+        protocol.releaseSlot(slot.kind, slot.chunk);
+        held.computeIfPresent(slot, (_, count) -> count == 1 ? null : count - 1);
+    }
+
+    /** Ends a round in which each waiting conversion has tried once. */
+    void report(final ExtentProtocol protocol) {
+        reported.keySet().stream()
+                .filter(slot -> !wanted.containsKey(slot))
+                .forEach(slot -> protocol.wantSlots(slot.kind, slot.chunk, 0));
+        wanted.forEach((slot, count) -> protocol.wantSlots(slot.kind, slot.chunk, count));
+        reported = wanted;
+        wanted = new HashMap<>();
+    }
+}

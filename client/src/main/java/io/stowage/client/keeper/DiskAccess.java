@@ -1,0 +1,57 @@
+package io.stowage.client.keeper;
+
+import io.stowage.codecs.Tier;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Hides the difference between plain {@link Disks} and {@link TieredDisks}. */
+final class DiskAccess {
+    private final Disks disks;
+
+    DiskAccess(final Disks disks) {
+        this.disks = disks;
+    }
+
+    boolean isTiered() {
+        return disks instanceof TieredDisks;
+    }
+
+    /** The segment that an extent of this kind has, or may have, on a chunk. */
+    DiskSegment segment(final long extent, final ExtentKind kind, final int chunk, final long generation) {
+        return new DiskSegment(extent, chunk, isTiered() ? kind.tier() : null, generation);
+    }
+
+    CompletableFuture<Long> copy(final Copy copy) {
+        return disks.copy(copy);
+    }
+
+    CompletableFuture<Long> convert(final Conversion conversion) {
+        return ((TieredDisks) disks).convert(conversion);
+    }
+
+    /** All tiers. */
+    CompletableFuture<List<DiskSegment>> list(final Chunk chunk) {
+        if (disks instanceof TieredDisks tiered) {
+            return tiered.list(chunk, Tier.CAPACITY)
+                    .thenCombine(
+                            tiered.list(chunk, Tier.PERFORMANCE),
+                            (capacity, performance) -> Stream.concat(
+                                            in(Tier.CAPACITY, capacity), in(Tier.PERFORMANCE, performance))
+                                    .toList());
+        }
+        return disks.list(chunk).thenApply(listing -> in(null, listing).toList());
+    }
+
+    CompletableFuture<?> delete(final Chunk chunk, final DiskSegment segment) {
+        return disks instanceof TieredDisks tiered
+                ? tiered.delete(chunk, Objects.requireNonNull(segment.tier()), segment.extent())
+                : disks.delete(chunk, segment.extent());
+    }
+
+    private static Stream<DiskSegment> in(final @Nullable Tier tier, final List<StoredSegment> listing) {
+        return listing.stream().map(each -> new DiskSegment(each.extent(), each.chunk(), tier, each.generation()));
+    }
+}

@@ -1,0 +1,18 @@
+package io.stowage.client.keeper;
+
+import io.stowage.codecs.Tier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link StoredSegment} with its tier.
+ *
+ * @param tier null for plain {@link Disks}, which hold one segment of an extent whatever its tier.
+ */
+record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation) {
+    /** Whether the table's entry of its extent names it. */
+    boolean belongsTo(final @Nullable Extent entry) {
+        return entry != null
+                && entry.indexOf(chunk) >= 0
+                && (tier == null || tier == entry.kind().tier());
+    }
+}

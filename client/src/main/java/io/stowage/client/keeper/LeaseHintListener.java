@@ -1,0 +1,13 @@
+package io.stowage.client.keeper;
+
+/** Receives the server's advice on which chunks should own leases. Called from {@link ExtentKeeper#poll}. */
+@FunctionalInterface
+public interface LeaseHintListener {
+    /**
+     * A chunk should give up its leases, or may own leases again.
+     *
+     * @param chunk the chunk id.
+     * @param mayOwn if false, move its leases to the chunks that {@link ExtentKeeper#leaseOwners} ranks first.
+     */
+    void onLeaseHint(int chunk, boolean mayOwn);
+}

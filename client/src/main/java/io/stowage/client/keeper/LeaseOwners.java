@@ -1,0 +1,88 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.LeaseOwnerReplyDecoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Passes lease owner queries and hints between the server and the application. */
+final class LeaseOwners {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ChunkMap chunks;
+    private final Calls calls;
+    private final LeaseHintListener listener;
+    private final Map<Long, CompletableFuture<List<Chunk>>> asked = new HashMap<>();
+    private final Agenda<Long> deadlines = new Agenda<>();
+
+    LeaseOwners(final ChunkMap chunks, final Calls calls, final LeaseHintListener listener) {
+        this.chunks = chunks;
+        this.calls = calls;
+        this.listener = listener;
+    }
+
+    /** Of equals the server ranks the first one first, so the segment on the attached node is named first. */
+    CompletableFuture<List<Chunk>> find(
+            final ExtentProtocol protocol, final Extent extent, final int attachedNode, final long nowNs) {
+        final List<Integer> candidates = new ArrayList<>(extent.currentChunks());
+        candidates.sort(
+                (one, other) -> Boolean.compare(chunks.isOn(other, attachedNode), chunks.isOn(one, attachedNode)));
+        final long correlationId = protocol.findLeaseOwners(
+                candidates.stream().mapToInt(Integer::intValue).toArray());
+        if (correlationId < 0) {
+            return CompletableFuture.failedFuture(unanswered());
+        }
+        final CompletableFuture<List<Chunk>> result = new CompletableFuture<>();
+        asked.put(correlationId, result);
+        deadlines.add(correlationId, nowNs + TIMEOUT_NS);
+        return result;
+    }
+
+    void onRanked(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {
+        final CompletableFuture<List<Chunk>> result = asked.remove(correlationId);
+        if (result == null) {
+            return;
+        }
+        deadlines.remove(correlationId);
+        final List<Chunk> owners = new ArrayList<>();
+        while (ranked.hasNext()) {
+            final Chunk chunk = chunks.get((int) ranked.next().chunk());
+            if (chunk != null) {
+                owners.add(chunk);
+            }
+        }
+        calls.defer(() -> result.complete(List.copyOf(owners)));
+    }
+
+    void onHint(final int chunk, final boolean mayOwn) {
+        calls.defer(() -> listener.onLeaseHint(chunk, mayOwn));
+    }
+
+    int poll(final long nowNs) {
+        int work = 0;
+        for (Long correlationId; (correlationId = deadlines.next(nowNs)) != null; work++) {
+            fail(correlationId);
+        }
+        return work;
+    }
+
+    void close() {
+        List.copyOf(asked.keySet()).forEach(this::fail);
+    }
+
+    private void fail(final long correlationId) {
+        final CompletableFuture<List<Chunk>> result = asked.remove(correlationId);
+        if (result != null) {
+            result.completeExceptionally(unanswered());
+        }
+    }
+
+    private static StowageException unanswered() {
+        return new StowageException("the server did not rank the lease owners; use any current chunk, or ask again");
+    }
+}

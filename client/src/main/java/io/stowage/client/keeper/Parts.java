@@ -1,0 +1,43 @@
+package io.stowage.client.keeper;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.agrona.ErrorHandler;
+
+/**
+ * What the parts of a keeper share.
+ *
+ * @param copying the extents with a running copy or conversion; each has at most one.
+ */
+record Parts(
+        KeeperSettings settings,
+        Books books,
+        ChunkMap chunks,
+        DiskAccess disks,
+        Calls calls,
+        Leftovers leftovers,
+        ReportRequests reports,
+        Set<Long> copying) {
+
+    static Parts of(
+            final ExtentTable table, final Disks daemons, final KeeperSettings settings, final ErrorHandler errors) {
+        final Books books = new Books(table);
+        final ChunkMap chunks = new ChunkMap();
+        final DiskAccess disks = new DiskAccess(daemons);
+        final Calls calls = new Calls(errors);
+        return new Parts(
+                settings,
+                books,
+                chunks,
+                disks,
+                calls,
+                new Leftovers(books, chunks, disks, calls),
+                new ReportRequests(),
+                new HashSet<>());
+    }
+
+    /** An extent's policy, as it can be sent to the server. */
+    ExtentPolicy policy(final Extent extent) {
+        return chunks.withKnownLocations(books.table().policy(extent));
+    }
+}

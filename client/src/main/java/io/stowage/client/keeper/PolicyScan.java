@@ -1,0 +1,81 @@
+package io.stowage.client.keeper;
+
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import org.agrona.collections.LongArrayList;
+
+/** Reads the policy of each extent when the extent changes, and of all extents in regular scans. One poll reads a bounded number. */
+final class PolicyScan {
+    private static final int REVIEWS_PER_POLL = 256;
+
+    private final Parts parts;
+    private final Tiering tiering;
+    private final Attachments attachments;
+
+    /** An application without policies is not scanned: its table may be expensive to read. */
+    private final boolean hasPolicies;
+
+    private final SequencedSet<Long> changed = new LinkedHashSet<>();
+    private final LongArrayList slice = new LongArrayList();
+    private int cursor;
+    private boolean isFirst = true;
+    private long begunAtNs;
+
+    PolicyScan(final Parts parts, final Tiering tiering, final Attachments attachments) {
+        this.parts = parts;
+        this.tiering = tiering;
+        this.attachments = attachments;
+        hasPolicies = overridesPolicy(parts.books().table());
+    }
+
+    private static boolean overridesPolicy(final ExtentTable table) {
+        try {
+            return !table.getClass()
+                    .getMethod("policy", Extent.class)
+                    .getDeclaringClass()
+                    .equals(ExtentTable.class);
+        } catch (final NoSuchMethodException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    boolean hasPolicies() {
+        return hasPolicies;
+    }
+
+    void review(final long extent) {
+        if (hasPolicies) {
+            changed.add(extent);
+        }
+    }
+
+    int poll(final long nowNs) {
+        int work = 0;
+        for (; work < REVIEWS_PER_POLL && !changed.isEmpty(); work++) {
+            read(changed.removeFirst(), nowNs);
+        }
+        if (slice.isEmpty() && hasPolicies && (cursor != 0 || begin(nowNs))) {
+            cursor = parts.books().index().slice(cursor, REVIEWS_PER_POLL, slice);
+        }
+        for (int i = 0; i < REVIEWS_PER_POLL && !slice.isEmpty(); i++, work++) {
+            read(slice.removeAt(slice.size() - 1), nowNs);
+        }
+        return work;
+    }
+
+    private boolean begin(final long nowNs) {
+        if (!isFirst && nowNs - begunAtNs < parts.settings().policyScanIntervalNs) {
+            return false;
+        }
+        isFirst = false;
+        begunAtNs = nowNs;
+        return true;
+    }
+
+    private void read(final long id, final long nowNs) {
+        final Extent extent = parts.books().extent(id);
+        final ExtentPolicy policy = extent == null ? ExtentPolicy.NONE : parts.policy(extent);
+        attachments.review(id, extent, policy, nowNs);
+        tiering.review(id, extent, policy, nowNs);
+    }
+}

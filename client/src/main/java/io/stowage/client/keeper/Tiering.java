@@ -1,0 +1,208 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.keeper.ConversionPlan.Step;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.DrainMode;
+import io.stowage.codecs.Tier;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which extents are converted, and when: by their policies, their accesses and the modes of their pools. */
+final class Tiering implements Conversions.Planner {
+    /** For each queue and pool in one round. Rounds are a tick apart unless a conversion makes progress, so blocked extents cost little. */
+    private static final int LOOKS_PER_ROUND = 64;
+
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Parts parts;
+    private final PoolModes modes = new PoolModes();
+    private final ConversionRetries retries = new ConversionRetries();
+    private final Conversions conversions;
+    private final SinkCandidates candidates;
+    private final AccessHistory history;
+
+    /** Extents that are hot, or differ from their policy. Those that may sink for lack of space are among the candidates instead. */
+    private final Map<Step, Agenda<Long>> due = new EnumMap<>(Step.class);
+
+    /** All that ever had a candidate or a conversion. */
+    private final Set<Integer> pools = new TreeSet<>();
+
+    private boolean hasWarned;
+    private long sunk;
+    private long elevated;
+    private long roundAtNs;
+    private long nowNs;
+
+    Tiering(final Parts parts, final Repairs repairs) {
+        this.parts = parts;
+        conversions = new Conversions(parts, repairs, retries, this);
+        candidates = new SinkCandidates(parts.settings());
+        history = new AccessHistory(parts.settings().elevationWindowNs);
+        for (final Step step : Step.values()) {
+            due.put(step, new Agenda<>());
+        }
+    }
+
+    Conversions conversions() {
+        return conversions;
+    }
+
+    PoolModes modes() {
+        return modes;
+    }
+
+    /** Returns true if the extent should be reviewed. */
+    boolean touch(final long extent, final long timeNs) {
+        return !candidates.touch(extent, timeNs) && history.touch(extent, timeNs);
+    }
+
+    /** An extent or its policy may have changed; null if it was deleted. */
+    void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long timeNs) {
+        nowNs = timeNs;
+        conversions.review(id, extent);
+        final int pool = extent == null ? 0 : parts.chunks().poolOf(extent);
+        final boolean maySink = extent != null
+                && extent.kind().tier() == Tier.PERFORMANCE
+                && policy.performance() != null
+                && policy.capacity() != null;
+        if (extent != null && maySink && pool != 0 && isTiered(id)) {
+            candidates.review(extent, pool, nowNs);
+            pools.add(pool);
+        } else {
+            candidates.remove(id);
+        }
+        final ConversionPlan plan = extent == null ? null : plan(extent, policy, pool);
+        if (plan == null) {
+            retries.forget(id);
+        } else if (isTiered(id) && !(maySink && plan.step() == Step.SINK)) {
+            pools.add(pool);
+            queue(plan.step()).add(id, nowNs);
+        }
+    }
+
+    private boolean isTiered(final long extent) {
+        if (!parts.disks().isTiered() && !hasWarned) {
+            hasWarned = true;
+            parts.calls()
+                    .tell(new StowageException("the policy of extent " + extent
+                            + " requires conversions, which the disks do not offer; implement TieredDisks"));
+        }
+        return parts.disks().isTiered();
+    }
+
+    @Override
+    public @Nullable ConversionPlan plan(final Extent extent) {
+        return plan(extent, parts.policy(extent), parts.chunks().poolOf(extent));
+    }
+
+    private @Nullable ConversionPlan plan(final Extent extent, final ExtentPolicy policy, final int pool) {
+        if (pool == 0) {
+            return null;
+        }
+        final boolean isDue = extent.kind().tier() == Tier.PERFORMANCE
+                ? candidates.isDue(extent.id(), modes.of(pool).drain(), nowNs)
+                : modes.of(pool).mayElevate() && history.isHot(extent.id(), nowNs);
+        return ConversionPlan.of(extent, policy, pool, isDue);
+    }
+
+    /** The pass has skipped less recently used extents meanwhile. */
+    @Override
+    public void onUnblocked(final int pool) {
+        candidates.rewind(pool);
+    }
+
+    @Override
+    public void onEnded(final long extent, final ConversionPlan plan, final boolean isSaved) {
+        if (isSaved) {
+            retries.forget(extent);
+        } else {
+            queue(plan.step()).add(extent, nowNs + RETRY_NS);
+        }
+        if (isSaved && !plan.isInPlace()) {
+            history.forget(extent);
+            candidates.remove(extent);
+            sunk += plan.step() == Step.SINK ? 1 : 0;
+            elevated += plan.step() == Step.SINK ? 0 : 1;
+        }
+    }
+
+    int poll(final ExtentProtocol protocol, final long timeNs) {
+        nowNs = timeNs;
+        if (pools.isEmpty() || (!conversions.hasNews() && Math.abs(nowNs - roundAtNs) < TICK_NS)) {
+            return 0;
+        }
+        roundAtNs = nowNs;
+        retries.poll(nowNs);
+        due.forEach(this::offerDue);
+        for (final int pool : pools) {
+            offerIdle(pool);
+        }
+        final int work = conversions.advance(protocol, nowNs);
+        for (final int pool : pools) {
+            protocol.tieringBacklog(pool, bytesToSink(pool), retries.refusedSinks(pool), retries.refusedPins(pool));
+        }
+        return work;
+    }
+
+    private void offerDue(final Step step, final Agenda<Long> queue) {
+        Long id;
+        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(step) && (id = queue.next(nowNs)) != null; i++) {
+            final Extent extent = parts.books().extent(id);
+            final ConversionPlan plan = extent == null ? null : plan(extent);
+            if (extent == null || plan == null) {
+                retries.forget(id);
+            } else if (plan.step() != step) {
+                queue(plan.step()).add(id, nowNs);
+            } else if (!isCandidateToSink(plan, id) && !conversions.offer(extent, plan, nowNs)) {
+                queue.add(id, nowNs + RETRY_NS);
+            }
+        }
+    }
+
+    /** Such an extent waits for its turn in the order of last use. */
+    private boolean isCandidateToSink(final ConversionPlan plan, final long extent) {
+        return plan.step() == Step.SINK && candidates.isDue(extent, DrainMode.FAST, nowNs);
+    }
+
+    private void offerIdle(final int pool) {
+        final DrainMode mode = modes.of(pool).drain();
+        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(Step.SINK); i++) {
+            final SinkCandidates.Candidate next = candidates.next(pool, mode, nowNs);
+            if (next == null) {
+                return;
+            }
+            final Extent extent =
+                    next.equals(SinkCandidates.SKIPPED) ? null : parts.books().extent(next.extent);
+            final ConversionPlan plan = extent == null ? null : plan(extent);
+            if (extent != null && plan != null && plan.step() == Step.SINK) {
+                conversions.offer(extent, plan, nowNs);
+            }
+        }
+    }
+
+    private Agenda<Long> queue(final Step step) {
+        return due.computeIfAbsent(step, _ -> new Agenda<>());
+    }
+
+    private long bytesToSink(final int pool) {
+        return candidates.bytesDue(pool, modes.of(pool).drain());
+    }
+
+    PolicyStatus status(final long attached, final long local) {
+        return new PolicyStatus(
+                conversions.count(),
+                sunk,
+                elevated,
+                pools.stream().mapToLong(this::bytesToSink).sum(),
+                pools.stream().mapToLong(retries::refusedSinks).sum(),
+                pools.stream().mapToLong(retries::refusedPins).sum(),
+                attached,
+                local);
+    }
+}

@@ -1,0 +1,24 @@
+package io.stowage.client.space;
+
+import io.stowage.codecs.Reason;
+import java.util.concurrent.TimeUnit;
+
+/** What the moves of a {@link GoalPicker} achieve. */
+enum Goal {
+    /** Fewer segments of an extent in one failure domain, or more in its preferred zone. */
+    SPREAD(Reason.SPREAD_REPAIR_SUSPENDED, TimeUnit.SECONDS.toNanos(1)),
+
+    /** A replica on the attached node. A full pool suspends these moves for as long as it stays full. */
+    LOCALITY(Reason.LOCALITY_SUSPENDED, TimeUnit.SECONDS.toNanos(16));
+
+    /** The refusal that concerns the whole pool rather than the extent. */
+    final Reason suspension;
+
+    /** The longest time between two requests that ask whether it still holds. */
+    final long longestSuspensionNs;
+
+    Goal(final Reason suspension, final long longestSuspensionNs) {
+        this.suspension = suspension;
+        this.longestSuspensionNs = longestSuspensionNs;
+    }
+}

@@ -1,0 +1,37 @@
+package io.stowage.client.space;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the application's sinks and pins wait for in each pool, for the spread report. */
+final class TieringBacklogs {
+    record Backlog(int pool, long sinkBytes, int sinksRefused, int pinsRefused) {
+        static Backlog none(final int pool) {
+            return new Backlog(pool, 0, 0, 0);
+        }
+    }
+
+    private final Map<Integer, Backlog> byPool = new TreeMap<>();
+    private long revision;
+
+    void set(final Backlog backlog) {
+        if (!backlog.equals(of(backlog.pool))) {
+            byPool.compute(backlog.pool, (pool, _) -> backlog.equals(Backlog.none(pool)) ? null : backlog);
+            revision++;
+        }
+    }
+
+    Backlog of(final int pool) {
+        return byPool.getOrDefault(pool, Backlog.none(pool));
+    }
+
+    /** Those that are not empty. */
+    Collection<Backlog> all() {
+        return byPool.values();
+    }
+
+    long revision() {
+        return revision;
+    }
+}
