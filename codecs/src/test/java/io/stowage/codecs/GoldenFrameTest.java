@@ -28,10 +28,22 @@ class GoldenFrameTest {
         assertThat(item.exclude().next().chunk()).isEqualTo(9);
         assertThat(item.existing().count()).isZero();
 
-        final UnsafeBuffer written = new UnsafeBuffer(new byte[golden.capacity()]);
-        assertThat(write(written)).isEqualTo(golden.capacity());
-        new MessageHeaderEncoder().wrap(written, 0).version(1); // the one thing that a newer schema changes
-        assertThat(hex(written)).isEqualTo(hex(golden));
+        final UnsafeBuffer written = new UnsafeBuffer(new byte[2 * golden.capacity()]);
+        assertThat(hex(asOfVersionOne(written, write(written)))).isEqualTo(hex(golden));
+    }
+
+    /** A newer schema changes the version, and appends fields to the item. */
+    private static UnsafeBuffer asOfVersionOne(final UnsafeBuffer frame, final int length) {
+        final int group = MessageHeaderEncoder.ENCODED_LENGTH + ReserveForAllocationEncoder.BLOCK_LENGTH;
+        final int itemLength = ReserveForAllocationEncoder.ItemsEncoder.localNodeEncodingOffset();
+        final int added = ReserveForAllocationEncoder.ItemsEncoder.sbeBlockLength() - itemLength;
+        final int itemEnd = group + GroupSizeEncodingEncoder.ENCODED_LENGTH + itemLength;
+        final UnsafeBuffer old = new UnsafeBuffer(new byte[length - added]);
+        old.putBytes(0, frame, 0, itemEnd);
+        old.putBytes(itemEnd, frame, itemEnd + added, old.capacity() - itemEnd);
+        new MessageHeaderEncoder().wrap(old, 0).version(1);
+        new GroupSizeEncodingEncoder().wrap(old, group).blockLength(itemLength);
+        return old;
     }
 
     private static int write(final UnsafeBuffer buffer) {

@@ -12,7 +12,9 @@ import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.state.RulesLevel;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An engine with a clock and a log, spoken to in the words of the domain. */
@@ -20,6 +22,9 @@ class EngineFixture extends LoggedEngine {
     static final long MIB = 1L << 20;
     static final long GIB = 1L << 30;
     static final long EXTENT = 256 * MIB;
+
+    /** By chunk: the replicas that reports count as local. */
+    final Map<Integer, Integer> localSegments = new HashMap<>();
 
     EngineFixture() {
         this(Limits.small());
@@ -153,6 +158,7 @@ class EngineFixture extends LoggedEngine {
         final SpaceRowsWriter rowsOfSpace = local.reportRows(em(em, 1), version);
         for (final Row row : rows) {
             rowsOfSpace.row(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
+            rowsOfSpace.localBytes(localSegments.getOrDefault(row.chunk, 0) * EXTENT);
         }
         return local.submit(sent(local.buffer(), rowsOfSpace.encodedLength()));
     }

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -325,6 +326,48 @@ class ConsoleTest {
         assertThat(page(1_280, false).run(linesOfWord).asString())
                 .as("lines, inside the card")
                 .isEqualTo("1,true");
+    }
+
+    @Test
+    void shouldShowTiersAndLocality(@TempDir final Path directory) {
+        final Browser page = page(1_280, false);
+        assertThat(page.text(".tiles")).doesNotContain("Tiers", "local replica");
+        try (Stage tiered = new Stage(directory, 8)) {
+            tiered.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+            tiered.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+            tiered.addNode("n1", "z", "r1", 1, 1_000 * Stage.GIB);
+            tiered.tell(
+                    "keepAlive",
+                    "chunk",
+                    1,
+                    "fence",
+                    "last",
+                    "tiers",
+                    Map.of(
+                            "CAPACITY",
+                            Map.of("total", 1_000 * Stage.GIB),
+                            "PERFORMANCE",
+                            Map.of("total", 100 * Stage.GIB, "thinUsed", Map.of("NORMAL", 65 * Stage.GIB))));
+            tiered.tell("connectEm", "em", 7, "incarnation", 1);
+            final Map<String, Object> row =
+                    new HashMap<>(Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * Stage.GIB));
+            Stream.of("chunks", "nodes", "bricks", "racks", "zones").forEach(level -> row.put(level, Map.of("two", 4)));
+            tiered.tell(
+                    "reportSpread",
+                    "em",
+                    7,
+                    "safetyVersion",
+                    tiered.tell("chunks").get("safetyVersion").longValue(),
+                    "rows",
+                    List.of(row));
+
+            page.open(tiered.url());
+
+            page.awaitText(".tiles", "Sink mode NORMAL, elevation allowed");
+            assertThat(page.text(".tiles").replace('\u00a0', ' '))
+                    .contains("65.0 % allocated", "2 GiB waiting to sink", "75.0 % of 4 attached extents");
+            assertThat(page.violations()).isEmpty();
+        }
     }
 
     @Test

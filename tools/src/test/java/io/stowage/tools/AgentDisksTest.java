@@ -71,6 +71,25 @@ class AgentDisksTest {
         }
     }
 
+    @Test
+    void shouldRegisterAPerformanceTier() throws InterruptedException {
+        final int port = FreePorts.inARow(4);
+        try (TestServer server = TestServer.launch(directory)) {
+            final BlockingQueue<Cli.Result> ended = new ArrayBlockingQueue<>(1);
+            final Thread agent = agent(
+                    ended, port, "--performance-dir", directory.resolve("fast").toString());
+            awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY", 2, "HEALTHY")::equals);
+
+            final JsonNode chunks = server.run("chunk", "list", "--json").json();
+
+            assertThat(chunks.get(0).get("performanceBytes").longValue()).isZero();
+            assertThat(chunks.get(2).get("capacityBytes").longValue()).isZero();
+            assertThat(chunks.get(2).get("performanceBytes").longValue()).isPositive();
+            agent.interrupt();
+            assertThat(ended.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        }
+    }
+
     /** In a process of its own, for the signal. */
     @Test
     void shouldTakeUpNewDisksWithoutARestart() throws IOException, InterruptedException {

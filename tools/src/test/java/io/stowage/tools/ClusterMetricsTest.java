@@ -126,12 +126,19 @@ class ClusterMetricsTest {
                         "stowage_pool_poorly_spread_extents{move=\"refused\",pool=\"default\",tier=\"capacity\"} 3.0",
                         "stowage_pool_degraded_extents{pool=\"default\",tier=\"capacity\"} 2.0",
                         "stowage_pool_unreadable_extents{pool=\"default\",tier=\"performance\"} 1.0",
+                        "stowage_pool_attached_extents{pool=\"default\",replica=\"remote\",tier=\"capacity\"} 4.0",
+                        "stowage_pool_locality_move_extents{move=\"refused\",pool=\"default\",tier=\"capacity\"} 1.0",
+                        "stowage_pool_allocated_ratio{pool=\"default\",tier=\"capacity\"} 0.0225",
+                        "stowage_pool_sink_waiting_bytes{pool=\"default\"} 1024.0",
+                        "stowage_pool_refused_conversion_extents{conversion=\"pin\",pool=\"default\"} 2.0",
+                        "stowage_finding{code=\"PIN_BLOCKED\",level=\"warn\"} 1.0",
                         "stowage_stop_lock_nodes 1.0");
         assertThat(metricsAfter(outdated))
                 .contains(
                         "stowage_pool_survival_known{pool=\"default\",tier=\"capacity\"} 0.0",
                         "stowage_finding{code=\"SPREAD_UNKNOWN\",level=\"warn\"} 1.0")
-                .noneMatch(line -> line.startsWith("stowage_pool_survives"));
+                .noneMatch(line -> line.startsWith("stowage_pool_survives"))
+                .noneMatch(line -> line.startsWith("stowage_pool_attached_extents") && line.contains("capacity"));
     }
 
     private List<String> metricsAfter(final Path scenario) throws IOException {

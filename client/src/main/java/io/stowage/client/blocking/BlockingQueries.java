@@ -191,10 +191,21 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return in the order of their ids.
      */
     public List<PoolRow> pools() {
-        return listing(ReplyRows::pool, after -> {
-            final var reply = ask(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
-            return new Page<>(reply.next(), reply.rows());
-        });
+        return listing(ReplyRows::pool, this::poolsPage);
+    }
+
+    /**
+     * The fill and the modes of all storage pools.
+     *
+     * @return in the order of their ids; none from a server before version 0.4.
+     */
+    public List<PoolTiersRow> poolTiers() {
+        return listing(PoolTiersRow::of, this::poolsPage);
+    }
+
+    private Page<PoolsReplyDecoder.RowsDecoder> poolsPage(final int after) {
+        final var reply = ask(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
+        return new Page<>(reply.next(), reply.rows());
     }
 
     /**

@@ -24,6 +24,8 @@ import io.stowage.codecs.Tier;
  * @param movesDone    segments moved for spread since the present repair began.
  * @param rebuilds     segments whose rebuild runs or only waits for its turn.
  * @param repair       whether poor spread is being repaired, or why not. EVEN: none is reported; BLOCKED: all moves were refused.
+ * @param locality     of the extents whose volumes are attached.
+ * @param tiering      what waits to sink or to be pinned; all zero in the CAPACITY tier.
  */
 public record SpreadRow(
         int pool,
@@ -41,7 +43,34 @@ public record SpreadRow(
         long movesRefused,
         long movesDone,
         long rebuilds,
-        BalanceState repair) {
+        BalanceState repair,
+        Locality locality,
+        Tiering tiering) {
+    /**
+     * Replicated extents of attached volumes.
+     *
+     * @param local   those with a replica on their volume's node.
+     * @param remote  those without one.
+     * @param waiting of these, those that wait for a move there.
+     * @param refused of these, those whose last move there was refused or failed.
+     * @param state   whether such moves are granted, or why not. EVEN: none waits or was refused; BLOCKED: all were refused.
+     */
+    public record Locality(long local, long remote, long waiting, long refused, BalanceState state) {
+        /** No volume is attached. */
+        public static final Locality NONE = new Locality(0, 0, 0, 0, BalanceState.EVEN);
+    }
+
+    /**
+     * Conversions that are due.
+     *
+     * @param sinkBytes    nominal bytes of all segments of the extents that are due to sink.
+     * @param sinksRefused of these extents, those whose last reservation was refused.
+     * @param pinsRefused  extents that should be pinned, and whose last reservation was refused.
+     */
+    public record Tiering(long sinkBytes, long sinksRefused, long pinsRefused) {
+        /** Nothing is due. */
+        public static final Tiering NONE = new Tiering(0, 0, 0);
+    }
 
     static SpreadRow of(final SpreadReplyDecoder.RowsDecoder row) {
         return new SpreadRow(
@@ -60,6 +89,8 @@ public record SpreadRow(
                 row.movesRefused(),
                 row.movesDone(),
                 row.rebuilds(),
-                row.repair());
+                row.repair(),
+                new Locality(row.local(), row.remote(), row.localityWaiting(), row.localityRefused(), row.locality()),
+                new Tiering(row.sinkBytes(), row.sinksRefused(), row.pinsRefused()));
     }
 }

@@ -13,6 +13,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.ModeChangedEncoder;
 import io.stowage.codecs.NodesReplyEncoder;
+import io.stowage.codecs.PoolsReplyEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RegisterChunkReplyEncoder;
 import io.stowage.codecs.RegisterNodeReplyEncoder;
@@ -37,6 +38,7 @@ public final class ServerFrames {
     private Reason refusalReason = Reason.NONE;
     private long sessionTimeoutMs;
     private long plan;
+    private long modesVersion;
     private int moveSource;
     private long moveBytes;
     private long performanceLoadPpm;
@@ -233,6 +235,7 @@ public final class ServerFrames {
                 .sessionTimeoutMs(sessionTimeoutMs)
                 .expiredReposition(expiredReposition)
                 .plan(plan)
+                .modesVersion(modesVersion)
                 .performanceLoadPpm(performanceLoadPpm);
         heartbeat.quotasCount(0);
         final EmHeartbeatReplyEncoder.MovesEncoder moves = heartbeat.movesCount(moveBytes == 0 ? 0 : 1);
@@ -243,10 +246,29 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength();
     }
 
+    /** Of heartbeats and events from now on. */
+    public void modesVersion(final long version) {
+        modesVersion = version;
+    }
+
+    /** A page with one pool. */
+    public int pools(final long correlationId, final int pool, final DrainMode drain, final int next) {
+        final PoolsReplyEncoder reply = new PoolsReplyEncoder().wrapAndApplyHeader(buffer, 0, head);
+        fill(reply.header(), correlationId, ResultCode.OK, Reason.NONE);
+        reply.next(next)
+                .rowsCount(1)
+                .next()
+                .pool(pool)
+                .migrate(MigrateStrategy.LOW)
+                .drain(drain)
+                .elevate(BooleanType.TRUE);
+        return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
+    }
+
     public int modeChanged(final MigrateStrategy migrate) {
         final ModeChangedEncoder event = new ModeChangedEncoder().wrapAndApplyHeader(buffer, 0, head);
         event.position(position).migrate(migrate).drain(DrainMode.SLOW).elevate(BooleanType.TRUE);
-        event.capacityLoadPpm(610_000).performanceLoadPpm(performanceLoadPpm);
+        event.capacityLoadPpm(610_000).modesVersion(modesVersion).performanceLoadPpm(performanceLoadPpm);
         return MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
     }
 

@@ -8,8 +8,10 @@ import io.stowage.client.scripted.SentFrames;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConnectEmDecoder;
+import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.MigrateStrategy;
+import io.stowage.codecs.PoolsQueryDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.concurrent.TimeUnit;
@@ -97,6 +99,49 @@ class HeartbeatTest {
 
         // then
         assertThat(em.listener.news).containsExactly("topology 2 1", "modes NOT_ALLOWED SLOW true", "topology 3 1");
+    }
+
+    @Test
+    void shouldListThePoolsWheneverTheirModesChange() {
+        em.listener.news.clear();
+        em.server.modesVersion(1);
+        em.pass(SECOND_NS);
+        answeredBeat();
+        answerPools(1, DrainMode.OFF, 1);
+
+        // when the modes change between two pages
+        em.server.modesVersion(2);
+        em.deliver(em.server.modeChanged(MigrateStrategy.LOW));
+        answerPools(2, DrainMode.SLOW, 0);
+
+        // then all pools are listed again, and only once
+        answerPools(1, DrainMode.FAST, 0);
+        em.pass(SECOND_NS);
+        answeredBeat();
+        em.pass(1);
+        assertThat(em.sent.isEmpty()).isTrue();
+        assertThat(em.listener.news)
+                .filteredOn(line -> line.startsWith("pool"))
+                .containsExactly("pool 1 OFF", "pool 2 SLOW", "pool 1 FAST");
+    }
+
+    @Test
+    void shouldListThePoolsAgainAfterALostReply() {
+        em.server.modesVersion(1);
+        em.deliver(em.server.modeChanged(MigrateStrategy.LOW));
+        em.pass(1);
+        em.sent.take(PoolsQueryDecoder.TEMPLATE_ID);
+
+        em.pass(5 * SECOND_NS);
+        answeredBeat();
+
+        answerPools(1, DrainMode.FAST, 0);
+        assertThat(em.listener.news).contains("pool 1 FAST");
+    }
+
+    private void answerPools(final int pool, final DrainMode drain, final int next) {
+        em.pass(1);
+        em.deliver(em.server.pools(em.sent.take(PoolsQueryDecoder.TEMPLATE_ID).correlationId(), pool, drain, next));
     }
 
     @Test

@@ -138,6 +138,12 @@ final class RecordingListener implements ExtentListener {
     }
 
     @Override
+    public void onPoolModes(
+            final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
+        news.add("pool " + pool + ' ' + drain);
+    }
+
+    @Override
     public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
         news.add("modes " + migrate + " " + drain + " " + elevate);
     }

@@ -70,12 +70,22 @@ final class Survey implements Supplier<Overview> {
                         ? ""
                         : "; seen by " + members.name() + (view.isLeading() ? ", the leader" : ", a follower"));
         final Map<String, @Nullable Object> cluster = Json.object(
-                "id", counts.clusterId(),
-                "time", counts.timeMs(),
-                "pools", glance.pools(),
-                "atRisk", glance.atRisk(),
-                "moves", glance.moves(),
-                "fleet", FleetJson.of(glance.fleet()));
+                "id",
+                counts.clusterId(),
+                "time",
+                counts.timeMs(),
+                "pools",
+                glance.pools(),
+                "tiers",
+                glance.tiers(),
+                "locality",
+                glance.locality(),
+                "atRisk",
+                glance.atRisk(),
+                "moves",
+                glance.moves(),
+                "fleet",
+                FleetJson.of(glance.fleet()));
         return overview(
                 Verdict.of(diagnosis, glance.fleet()),
                 about,

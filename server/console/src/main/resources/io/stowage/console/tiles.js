@@ -1,4 +1,4 @@
-// Free space, survival, rebuild headroom and moves, in the words of 'status', 'recover status' and 'rebalance status'.
+// Free space, survival, rebuild headroom, moves, tiers and locality, in the words of 'status', 'recover status' and 'rebalance status'.
 import {html, nothing} from './lit-html.js';
 import {bar, bytes, capital, count, unbroken} from './parts.js';
 
@@ -35,7 +35,11 @@ function move({name, timeLeft, movedBytes, leftBytes, words: lines}) {
     </div>`;
 }
 
-export const tiles = ({pools, atRisk, moves}, findings) => html`
+const gauge = ({headline, part, whole, words: lines}) => html`
+  <p class="big">${unbroken(capital(headline))}</p>
+  ${whole ? bar([['used', part]], whole) : nothing}${words(lines)}`;
+
+export const tiles = ({pools, tiers, locality, atRisk, moves}, findings) => html`
   <div class="tiles">
     ${tile('room', 'Free space', ofPools(pools, room))}
     ${tile('survives', 'Failures survived at once', ofPools(pools, survives))}
@@ -44,4 +48,6 @@ export const tiles = ({pools, atRisk, moves}, findings) => html`
       ${findings.some(({code}) => code === 'EM_SILENT') ? html`<p class="failed">The data of an unresponsive extent manager is not rebuilt, even with free space.</p>` : nothing}
       ${atRisk ? html`<p class="failed">${count(atRisk, 'segment')} missing from extents with no redundancy left: one more failure may lose data.</p>` : nothing}`)}
     ${tile('moves', 'Data movement', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain, spread repair or balance is pending.</p>`)}
+    ${tiers.length ? tile('tiers', 'Tiers', ofPools(tiers, gauge)) : nothing}
+    ${locality.length ? tile('locality', 'Extents with a local replica', ofPools(locality, gauge)) : nothing}
   </div>`;

@@ -9,6 +9,7 @@ import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpaceRow;
@@ -35,6 +36,7 @@ import io.stowage.server.health.Missing;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.TierState;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -102,7 +104,7 @@ final class ClusterPage {
         }
     }
 
-    /** What the data survives, and the stop lock. */
+    /** What the data survives, the stop lock, and the tiers. */
     void addSafety() {
         final DataSafety safety = DataSafety.of(state);
         for (final PoolSafety each : safety.pools()) {
@@ -123,6 +125,34 @@ final class ClusterPage {
         final StopLock lock = safety.stopLock();
         page.add(Metrics.STOP_LOCK_LEFT, lock == null ? 0 : lock.leftMs() / MS_PER_SECOND);
         page.add(Metrics.STOP_LOCK_NODES, lock == null ? 0 : lock.nodes());
+        TierState.of(state, safety).forEach(this::addTier);
+    }
+
+    private void addTier(final TierState each) {
+        final String pool = each.name();
+        final String tier = lower(each.tier());
+        final PoolTiersRow modes = each.pool();
+        if (each.sizeBytes() > 0) {
+            page.add(Metrics.POOL_FILL, (double) each.allocatedBytes() / each.sizeBytes(), pool, tier);
+        }
+        if (each.isKnown()) {
+            page.add(Metrics.POOL_ATTACHED, each.locality().local(), pool, tier, "local");
+            page.add(Metrics.POOL_ATTACHED, each.locality().remote(), pool, tier, "remote");
+        }
+        page.add(Metrics.POOL_LOCALITY_MOVES, each.locality().waiting(), pool, tier, "waiting");
+        page.add(Metrics.POOL_LOCALITY_MOVES, each.locality().refused(), pool, tier, "refused");
+        if (!each.isPerformance()) {
+            page.add(Metrics.POOL_MOVE_MODE, modes.migrate().value(), pool);
+            return;
+        }
+        page.add(Metrics.POOL_PINNED, modes.pinnedBytes(), pool);
+        page.add(Metrics.POOL_SINK_MODE, modes.drain().value(), pool);
+        page.add(Metrics.POOL_ELEVATES, modes.elevate() ? 1 : 0, pool);
+        page.add(Metrics.POOL_CONVERSIONS_REFUSED, each.tiering().sinksRefused(), pool, "sink");
+        page.add(Metrics.POOL_CONVERSIONS_REFUSED, each.tiering().pinsRefused(), pool, "pin");
+        if (each.isKnown()) {
+            page.add(Metrics.POOL_SINK_WAITING, each.tiering().sinkBytes(), pool);
+        }
     }
 
     /** Nothing below level 3 of the rules. */
@@ -136,8 +166,8 @@ final class ClusterPage {
                 continue;
             }
             final String tier = lower(row.tier());
-            for (final BalanceState each :
-                    EnumSet.complementOf(EnumSet.of(BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
+            for (final BalanceState each : EnumSet.complementOf(
+                    EnumSet.of(BalanceState.TOO_FULL, BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
                 page.add(Metrics.BALANCE_STATE, row.state() == each ? 1 : 0, pool, tier, lower(each));
             }
             page.add(

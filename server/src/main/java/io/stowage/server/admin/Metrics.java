@@ -101,6 +101,42 @@ public final class Metrics {
             "pool",
             "tier",
             "move");
+    static final Metric POOL_FILL = cluster(
+            "stowage_pool_allocated_ratio",
+            "allocated share of the raw size, without lost and leaving chunks; the modes go by it",
+            "pool",
+            "tier");
+    static final Metric POOL_PINNED =
+            cluster("stowage_pool_pinned_bytes", "PRIORITIZED data in the PERFORMANCE tier", "pool");
+    static final Metric POOL_MOVE_MODE = cluster(
+            "stowage_pool_move_mode",
+            "mode of the CAPACITY tier: 1 LOW, 2 MEDIUM, 3 HIGH, 4 VERY_HIGH; 0: none yet",
+            "pool");
+    static final Metric POOL_SINK_MODE =
+            cluster("stowage_pool_sink_mode", "mode of the PERFORMANCE tier: 0 OFF, 1 SLOW, 2 NORMAL, 3 FAST", "pool");
+    static final Metric POOL_ELEVATES =
+            cluster("stowage_pool_elevation_allowed", "1 while extents may be elevated", "pool");
+    static final Metric POOL_SINK_WAITING = cluster(
+            "stowage_pool_sink_waiting_bytes",
+            "nominal bytes that are due to sink; absent while a report is missing",
+            "pool");
+    static final Metric POOL_CONVERSIONS_REFUSED = cluster(
+            "stowage_pool_refused_conversion_extents",
+            "extents whose sink or pin was refused, by the current reports",
+            "pool",
+            "conversion");
+    static final Metric POOL_ATTACHED = cluster(
+            "stowage_pool_attached_extents",
+            "replicated extents of attached volumes, by whether a replica is local; absent while a report is missing",
+            "pool",
+            "tier",
+            "replica");
+    static final Metric POOL_LOCALITY_MOVES = cluster(
+            "stowage_pool_locality_move_extents",
+            "extents without a local replica, by whether their move is waiting or was refused, by the current reports",
+            "pool",
+            "tier",
+            "move");
     static final Metric STOP_LOCK_LEFT =
             cluster("stowage_stop_lock_remaining_seconds", "time until the stop lock expires; 0 while it is free");
     static final Metric STOP_LOCK_NODES =

@@ -318,6 +318,10 @@ public enum Key {
             "agent.chunk-directories",
             emptyList(),
             "One directory per chunk. Empty: directories on this machine's local file systems."),
+    AGENT_PERFORMANCE_DIRECTORIES(
+            "agent.performance-directories",
+            emptyList(),
+            "One directory per chunk of the PERFORMANCE tier. With these, name the others in chunk-directories."),
     AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others use consecutive ports."),
     AGENT_KEEP_ALIVE_INTERVAL(
             "agent.keep-alive-interval",

@@ -102,7 +102,9 @@ public record DataSafety(
                 0,
                 0,
                 0,
-                BalanceState.EVEN);
+                BalanceState.EVEN,
+                SpreadRow.Locality.NONE,
+                SpreadRow.Tiering.NONE);
     }
 
     /** The list is empty if the last report arrived between two queries. */

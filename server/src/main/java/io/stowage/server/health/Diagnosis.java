@@ -67,6 +67,7 @@ public record Diagnosis(List<Finding> findings) {
             addNetwork(findings, seen);
             addRoom(findings, seen);
             BalanceFindings.add(findings, seen);
+            TierFindings.add(findings, seen.tiers());
         }
         Causes.attribute(findings, seen);
         findings.sort(Comparator.comparing(Finding::level).reversed());

@@ -200,6 +200,21 @@ public enum HealthCode {
             "An extent manager with data is unresponsive, or its spread report is outdated, so [what the data survives](../concepts/safety.md) is not known. Not raised for one that never reports spread.",
             "wait a few seconds after a change of the topology or of a chunk's state; otherwise start the extent manager, or read its log. 'stowage em list' shows the reports",
             Level.WARN),
+    /** Sinks that find no space. */
+    SINK_BLOCKED(
+            "Extents are due to [sink](../concepts/tiers.md), and their reservations in the pool's CAPACITY tier are refused. The PERFORMANCE tier fills up.",
+            "add CAPACITY disks to the pool, on enough nodes for the extents' replicas or shards, or free space there",
+            Level.WARN),
+    /** Pins that find no space. */
+    PIN_BLOCKED(
+            "Extents of [pinned](../concepts/tiers.md) volumes get no PRIORITIZED space in the pool's PERFORMANCE tier.",
+            "unpin a volume, raise PRIORITIZED_SHARE_PPM, or add PERFORMANCE disks; bring back chunks that are unresponsive or in maintenance",
+            Level.WARN),
+    /** Replicas that cannot follow their volumes. */
+    LOCALITY_BLOCKED(
+            "Extents have no replica on the node where their volume is attached, and no [locality move](../concepts/balance.md#locality) is granted. Their reads cross the network.",
+            "add disks to the nodes of these volumes, or attach some volumes elsewhere: a node takes local replicas only up to LOCALITY_LOAD_PPM, and only where the spread is kept",
+            Level.WARN),
     /** The last segments are not on their disks. */
     SEGMENTS_GONE(
             "Segments on responsive chunks are missing or stale, and too few others are left to rebuild them.",

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
  * @param safety       what the data survives.
+ * @param tiers        of each pool, with their modes.
  * @param ailing       chunks with a poor disk or link.
  * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
  */
@@ -62,6 +63,7 @@ public record Observation(
         List<ThinRoom> thin,
         Moves moves,
         DataSafety safety,
+        List<TierState> tiers,
         List<DiskRow> ailing,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
@@ -87,6 +89,7 @@ public record Observation(
                         .isEmpty();
         final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
         final List<HeadroomRow> headroom = state.headroom();
+        final DataSafety safety = DataSafety.of(state, headroom);
         return new Observation(
                 status,
                 apartMs,
@@ -105,7 +108,8 @@ public record Observation(
                 state.usableRoom(),
                 ThinRoom.of(state, headroom, losses, config),
                 moves,
-                DataSafety.of(state, headroom),
+                safety,
+                TierState.of(state, safety),
                 ailing,
                 fleet);
     }
@@ -181,6 +185,7 @@ public record Observation(
                         thin,
                         moves,
                         safety,
+                        tiers,
                         ailing,
                         Fleet.of(state));
     }

@@ -60,7 +60,7 @@ final class SpreadFindings {
         }
     }
 
-    private static Concern concern(final PoolSafety pool, final String detail) {
+    static Concern concern(final PoolSafety pool, final String detail) {
         return new Concern(
                 "pool", pool.row().pool(), pool.name() + ", " + pool.row().tier(), detail);
     }

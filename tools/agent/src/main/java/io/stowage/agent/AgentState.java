@@ -3,6 +3,7 @@ package io.stowage.agent;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -64,7 +65,10 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                             Path.of(chunk.getString("directory")),
                             chunk.getLong("capacityBytes"),
                             chunk.hasPath("chunk") ? chunk.getInt("chunk") : 0,
-                            chunk.hasPath("mountPoint") ? chunk.getString("mountPoint") : ""))
+                            chunk.hasPath("mountPoint") ? chunk.getString("mountPoint") : "",
+                            chunk.hasPath("tier") && chunk.getString("tier").equals(Tier.PERFORMANCE.name())
+                                    ? Tier.PERFORMANCE
+                                    : Tier.CAPACITY))
                     .toList();
             return new AgentState(
                     json.getString("dataIp"),

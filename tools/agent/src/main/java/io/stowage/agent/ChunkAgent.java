@@ -14,7 +14,6 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Tier;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.Reading;
 import java.io.IOException;
@@ -310,7 +309,7 @@ public final class ChunkAgent implements AutoCloseable {
                 }
                 activity.look(measured.fileSystem().deviceNumber(), System.nanoTime());
                 measurement
-                        .tier(Tier.CAPACITY, measured.capacityBytes(), 0, measured.thinUsedBytes(), 0)
+                        .tier(site.tier(), measured.capacityBytes(), 0, measured.thinUsedBytes(), 0)
                         .load(
                                 activity.readsPerSecond(),
                                 activity.writesPerSecond(),
@@ -330,7 +329,7 @@ public final class ChunkAgent implements AutoCloseable {
     /** Nothing new comes here, and what is here counts on. */
     private void allFailed(final ChunkMeasurement measurement) {
         measurement
-                .tier(Tier.CAPACITY, site.capacityBytes(), site.capacityBytes(), 0, 0)
+                .tier(site.tier(), site.capacityBytes(), site.capacityBytes(), 0, 0)
                 .warning(true);
     }
 

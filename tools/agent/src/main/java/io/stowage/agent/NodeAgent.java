@@ -114,11 +114,11 @@ public final class NodeAgent implements AutoCloseable {
         final AgentState next;
         try {
             final Settings settings = options.over(configuration.get());
-            final List<Path> named = options.directories(settings);
+            final NamedDirectories named = options.directories(settings);
             next = state.with(
                     named.isEmpty()
                             ? planner.extend(state, settings.count(Key.AGENT_CHUNKS), plan.firstPort())
-                            : planner.named(named, state, plan.firstPort()));
+                            : named.sites(planner, state, plan.firstPort()));
             next.save(dataDirectory);
         } catch (final ToolException | IllegalArgumentException faulty) {
             LOGGER.warn("reload failed, keeping the previous configuration: {}", faulty.getMessage());
@@ -131,7 +131,8 @@ public final class NodeAgent implements AutoCloseable {
         for (final ChunkSite site : next.sites()) {
             final ChunkAgent agent = dropped.stream()
                     .filter(chunk -> chunk.site().port() == site.port()
-                            && chunk.site().directory().equals(site.directory()))
+                            && chunk.site().directory().equals(site.directory())
+                            && chunk.site().tier() == site.tier())
                     .findFirst()
                     .orElseGet(() -> chunk(site));
             dropped.remove(agent);
@@ -172,8 +173,9 @@ public final class NodeAgent implements AutoCloseable {
     /** A new chunk on the empty disk that is in place of another one's. */
     private ChunkAgent successor(final ChunkAgent gone) {
         final ChunkSite before = gone.site();
-        final ChunkSite site =
-                new ChunkSite(SitePlanner.nextPort(state.takenPorts(), plan.firstPort(), 0), before.directory(), 0);
+        final ChunkSite site = new ChunkSite(
+                        SitePlanner.nextPort(state.takenPorts(), plan.firstPort(), 0), before.directory(), 0)
+                .withTier(before.tier());
         LOGGER.info(
                 "a new chunk on port {}: {} is on an empty disk, and chunk {} on port {} was on another",
                 site.port(),

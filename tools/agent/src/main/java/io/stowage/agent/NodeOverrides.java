@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values by configuration key; null: not given.
  */
-public record NodeOverrides(Map<Key, @Nullable String> values, List<Path> chunkDirectories) {
+public record NodeOverrides(
+        Map<Key, @Nullable String> values, List<Path> chunkDirectories, List<Path> performanceDirectories) {
     /** Most chunks of one node. */
     static final int CHUNKS_MAX = 256;
 
@@ -28,12 +29,14 @@ public record NodeOverrides(Map<Key, @Nullable String> values, List<Path> chunkD
     }
 
     /** Directories that were named, here or in the configuration. */
-    List<Path> directories(final Settings settings) {
-        return chunkDirectories.isEmpty()
-                ? settings.list(Key.AGENT_CHUNK_DIRECTORIES).stream()
-                        .map(Path::of)
-                        .toList()
-                : chunkDirectories;
+    NamedDirectories directories(final Settings settings) {
+        return new NamedDirectories(
+                named(chunkDirectories, settings, Key.AGENT_CHUNK_DIRECTORIES),
+                named(performanceDirectories, settings, Key.AGENT_PERFORMANCE_DIRECTORIES));
+    }
+
+    private static List<Path> named(final List<Path> given, final Settings settings, final Key key) {
+        return given.isEmpty() ? settings.list(key).stream().map(Path::of).toList() : given;
     }
 
     /** Whether the command line names the directories, so that the configuration's do not count. */

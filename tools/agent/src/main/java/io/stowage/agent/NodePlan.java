@@ -41,10 +41,10 @@ final class NodePlan {
         final SitePlanner planner = new SitePlanner(probe, dataDirectory);
         final AgentState known = new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts());
         final int firstPort = settings.count(Key.AGENT_FIRST_PORT);
-        final List<Path> named = options.directories(settings);
+        final NamedDirectories named = options.directories(settings);
         final List<ChunkSite> sites;
         if (!named.isEmpty()) {
-            sites = planner.named(named, before.dataIp().isEmpty() ? known : before, firstPort);
+            sites = named.sites(planner, before.dataIp().isEmpty() ? known : before, firstPort);
         } else {
             final int wanted = settings.count(Key.AGENT_CHUNKS);
             if (options.isCountTold() && wanted < before.sites().size()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.codecs.Tier;
 import io.stowage.common.text.ToolException;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.KernelRoots;
@@ -44,6 +45,24 @@ class SitePlannerTest {
         // then
         assertThat(sites).containsExactly(b, new ChunkSite(10203, directory.resolve("c"), 0));
         assertThat(directory.resolve("c")).isDirectory();
+    }
+
+    @Test
+    void shouldGiveEachNamedDirectoryItsTierAndKeepIt() {
+        final ChunkSite slow = new ChunkSite(10201, directory.resolve("slow"), 5);
+        final List<Path> slowOnly = List.of(slow.directory());
+        final List<Path> fast = List.of(directory.resolve("fast"));
+
+        final List<ChunkSite> sites = new NamedDirectories(slowOnly, fast).sites(planner, node(slow), 10201);
+
+        assertThat(sites).extracting(ChunkSite::tier).containsExactly(Tier.CAPACITY, Tier.PERFORMANCE);
+        node().with(sites).save(directory);
+        assertThat(AgentState.load(directory).sites()).isEqualTo(sites);
+        assertThatThrownBy(() -> new NamedDirectories(fast, slowOnly).sites(planner, node(slow), 10201))
+                .hasMessageContaining("is registered as a chunk of the CAPACITY tier");
+        assertThatThrownBy(() -> new NamedDirectories(List.of(), fast).sites(planner, node(slow), 10201))
+                .hasMessageContaining("would no longer be served");
+        assertThatThrownBy(() -> new NamedDirectories(fast, fast)).hasMessageContaining("is named for both tiers");
     }
 
     @Test

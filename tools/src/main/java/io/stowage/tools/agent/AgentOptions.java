@@ -20,6 +20,13 @@ public final class AgentOptions {
             description = "Directory of a chunk. Repeatable. Default: directories on this machine's local disks.")
     private List<Path> chunkDirectories = List.of();
 
+    @Option(
+            names = "--performance-dir",
+            paramLabel = "DIR",
+            description =
+                    "Directory of a chunk of the PERFORMANCE tier. Repeatable. With it, name the others with --chunk-dir.")
+    private List<Path> performanceDirectories = List.of();
+
     @Option(names = "--first-port", paramLabel = "PORT", description = "Port of the first chunk. Default: 10201.")
     private @Nullable Integer firstPort;
 
@@ -60,6 +67,6 @@ public final class AgentOptions {
         values.put(Key.AGENT_RACK, rack);
         values.put(Key.AGENT_BRICK, brick);
         values.put(Key.AGENT_POOL, pool);
-        return new NodeOverrides(values, chunkDirectories);
+        return new NodeOverrides(values, chunkDirectories, performanceDirectories);
     }
 }

@@ -86,6 +86,8 @@ final class SettingDoubts {
                             "this is how far a chunk may be off its target, not how full it may be: balance will hardly ever run");
                 }
             }
+            case SINK_SLOW_PPM, SINK_NORMAL_PPM, SINK_FAST_PPM, ELEVATE_LOAD_PPM ->
+                addTierOrder(doubts, config(operator));
             case BALANCE_WAITS_FOR_RECOVERY -> {
                 if (value == 0) {
                     doubts.add(
@@ -149,11 +151,29 @@ final class SettingDoubts {
         }
     }
 
-    private static void addSilence(final List<String> doubts, final BlockingOperator operator) {
+    private static Map<ConfigKey, Long> config(final BlockingOperator operator) {
         final Map<ConfigKey, Long> config = new EnumMap<>(ConfigKey.class);
         for (final ConfigRow row : operator.config()) {
             config.put(row.key(), row.value());
         }
+        return config;
+    }
+
+    private static void addTierOrder(final List<String> doubts, final Map<ConfigKey, Long> config) {
+        final long normal = config.getOrDefault(ConfigKey.SINK_NORMAL_PPM, 0L);
+        final long fast = config.getOrDefault(ConfigKey.SINK_FAST_PPM, ALL_PPM);
+        if (config.getOrDefault(ConfigKey.SINK_SLOW_PPM, 0L) > normal || normal > fast) {
+            doubts.add(
+                    "a mode is skipped: SINK_SLOW_PPM, SINK_NORMAL_PPM and SINK_FAST_PPM are meant to rise in this order");
+        }
+        if (config.getOrDefault(ConfigKey.ELEVATE_LOAD_PPM, 0L) >= fast) {
+            doubts.add(
+                    "elevating alone can fill the tier up to SINK_FAST_PPM, which sinks data that is in use; keep ELEVATE_LOAD_PPM well below it");
+        }
+    }
+
+    private static void addSilence(final List<String> doubts, final BlockingOperator operator) {
+        final Map<ConfigKey, Long> config = config(operator);
         final long lostMs = config.getOrDefault(ConfigKey.RECOVER_DELAY_MS, Long.MAX_VALUE);
         final long silentMs = config.getOrDefault(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 0L);
         if (lostMs <= silentMs) {

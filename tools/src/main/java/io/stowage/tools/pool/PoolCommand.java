@@ -5,6 +5,7 @@ import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.TierState;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
@@ -31,7 +32,8 @@ public final class PoolCommand extends Group {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
             final List<HeadroomRow> headroom = operator.headroom();
-            return PoolList.of(Fleet.of(operator), headroom, DataSafety.of(operator, headroom));
+            final DataSafety safety = DataSafety.of(operator, headroom);
+            return PoolList.of(Fleet.of(operator), headroom, safety, TierState.of(operator, safety));
         }
     }
 

@@ -6,12 +6,14 @@ import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.Tier;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.SafetyJson;
+import io.stowage.common.status.TierJson;
 import io.stowage.common.status.Usage;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.TierState;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Listing;
 import java.util.ArrayList;
@@ -25,14 +27,29 @@ import org.jspecify.annotations.Nullable;
 public final class PoolList {
     private PoolList() {}
 
-    private record Row(PoolRow pool, Usage usage, Fill capacity, Fill performance, List<PoolSafety> tiers) {
+    private record Row(
+            PoolRow pool,
+            Usage usage,
+            Fill capacity,
+            Fill performance,
+            List<PoolSafety> tiers,
+            List<TierState> states) {
         Map<String, @Nullable Object> json() {
             final Map<String, @Nullable Object> json = Rows.pool(pool);
             usage.addSpace(json);
             json.put("capacityFill", capacity.json());
             json.put("performanceFill", performance.json());
             json.put("survival", SafetyJson.pools(tiers));
+            json.put("tiers", TierJson.of(states));
             return json;
+        }
+
+        String sinkMode() {
+            return states.stream()
+                    .filter(TierState::isPerformance)
+                    .map(tier -> tier.pool().drain().name())
+                    .findFirst()
+                    .orElse("-");
         }
 
         /** Of the tier that survives least. */
@@ -45,7 +62,8 @@ public final class PoolList {
         }
     }
 
-    public static Listing<?> of(final Fleet fleet, final List<HeadroomRow> headroom, final DataSafety safety) {
+    public static Listing<?> of(
+            final Fleet fleet, final List<HeadroomRow> headroom, final DataSafety safety, final List<TierState> tiers) {
         final Map<Integer, Usage> usage = Usage.by(fleet.chunks(), ChunkRow::pool);
         final List<Row> rows = fleet.pools().stream()
                 .sorted(Comparator.comparingInt(PoolRow::pool))
@@ -56,6 +74,9 @@ public final class PoolList {
                         Fill.of(headroom, fleet, row -> row.pool() == pool.pool() && row.tier() == Tier.PERFORMANCE),
                         safety.pools().stream()
                                 .filter(tier -> tier.row().pool() == pool.pool())
+                                .toList(),
+                        tiers.stream()
+                                .filter(tier -> tier.pool().pool() == pool.pool())
                                 .toList()))
                 .toList();
         final List<Column<Row>> columns = new ArrayList<>(List.of(
@@ -77,6 +98,7 @@ public final class PoolList {
                             "PERFORMANCE USABLE", row -> row.performance().usableBytes())
                     .minor(5));
             columns.add(full("PERFORMANCE FULL", Row::performance).minor(2));
+            columns.add(Column.word("SINK", Row::sinkMode).minor(2));
         }
         if (safety.pools().stream().anyMatch(tier -> !tier.isEmpty())) {
             columns.add(Column.word("SURVIVES", Row::survives).minor(1));

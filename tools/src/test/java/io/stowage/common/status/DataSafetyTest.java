@@ -304,7 +304,7 @@ class DataSafetyTest {
     }
 
     private String pools() {
-        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries))
+        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries), seen().tiers())
                 .text(new Look(false, 200));
     }
 

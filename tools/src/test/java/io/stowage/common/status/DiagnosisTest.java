@@ -85,6 +85,7 @@ class DiagnosisTest {
                     Moves.NONE,
                     DataSafety.NONE,
                     List.of(),
+                    List.of(),
                     fleet));
         }
     }

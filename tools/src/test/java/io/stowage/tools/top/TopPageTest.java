@@ -53,6 +53,7 @@ class TopPageTest {
                     Moves.NONE,
                     DataSafety.NONE,
                     List.of(),
+                    List.of(),
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),

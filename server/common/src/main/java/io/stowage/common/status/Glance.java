@@ -21,6 +21,8 @@ import io.stowage.server.health.PoolRoom;
 import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.TierState;
+import io.stowage.server.health.TierWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,50 @@ public final class Glance {
                 safety.map(SurvivalWords::brief).orElse(""),
                 "survival",
                 safety.map(SafetyJson::pool).orElse(null));
+    }
+
+    /** Fill and mode of each tier of the pools that have a PERFORMANCE tier. */
+    public List<Map<String, @Nullable Object>> tiers() {
+        return seen.tiers().stream()
+                .filter(TierState::isTiered)
+                .map(tier -> gauge(
+                        tier,
+                        TierWords.fill(tier),
+                        tier.allocatedBytes(),
+                        tier.sizeBytes(),
+                        TierWords.mode(tier),
+                        TierWords.backlog(tier)))
+                .toList();
+    }
+
+    /** The share of local replicas in each tier with attached volumes. */
+    public List<Map<String, @Nullable Object>> locality() {
+        return seen.tiers().stream()
+                .filter(tier -> tier.attached() > 0)
+                .map(tier -> gauge(
+                        tier,
+                        TierWords.localShare(tier),
+                        tier.locality().local(),
+                        tier.isKnown() ? tier.attached() : 0,
+                        TierWords.locality(tier)))
+                .toList();
+    }
+
+    private static Map<String, @Nullable Object> gauge(
+            final TierState tier, final String headline, final long part, final long whole, final String... words) {
+        return Json.object(
+                "name",
+                tier.name(),
+                "tier",
+                tier.tier(),
+                "headline",
+                headline,
+                "part",
+                part,
+                "whole",
+                whole,
+                "words",
+                Stream.of(words).filter(each -> !each.isEmpty()).toList());
     }
 
     /** Missing segments whose extents may lose no other one. */

@@ -21,6 +21,8 @@ import io.stowage.server.health.Observation;
 import io.stowage.server.health.Problem;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.TierState;
+import io.stowage.server.health.TierWords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,7 @@ public final class StatusPage {
         final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, seen.losses(), rules);
         json.putAll(diagnosis.page());
         json.putAll(SafetyJson.of(seen.safety()));
+        json.put("tiers", TierJson.of(seen.tiers()));
         json.put("maintenance", maintained);
         json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
         json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
@@ -125,6 +128,7 @@ public final class StatusPage {
         if (s.performanceBytes() > 0) {
             addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
         }
+        addTiers(lines, seen.tiers());
         addSurvival(lines, seen.safety());
         for (final HeadroomRow row : headroom) {
             final List<String> rebuild = HeadroomWords.rebuild(row, seen);
@@ -166,6 +170,20 @@ public final class StatusPage {
                 lines.add(indent + stranded.get(i));
             }
         }
+    }
+
+    /** Nothing for a cluster without a PERFORMANCE tier and without attached volumes. */
+    private static void addTiers(final List<String> lines, final List<TierState> tiers) {
+        for (final TierState tier : tiers) {
+            if (tier.isTiered()) {
+                lines.add("tier      " + label(tier.name(), tier.tier(), tiers.size()) + TierWords.fill(tier) + "; "
+                        + TierWords.mode(tier) + (tier.isPerformance() ? "; " + TierWords.backlog(tier) : ""));
+            }
+        }
+        tiers.stream()
+                .filter(tier -> tier.attached() > 0)
+                .forEach(tier -> lines.add(
+                        "locality  " + label(tier.name(), tier.tier(), tiers.size()) + TierWords.locality(tier)));
     }
 
     private static void addSurvival(final List<String> lines, final DataSafety safety) {

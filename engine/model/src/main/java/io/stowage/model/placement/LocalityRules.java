@@ -1,0 +1,70 @@
+package io.stowage.model.placement;
+
+import io.stowage.codecs.ConfigKey;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.Space;
+import java.util.List;
+
+/**
+ * How a moved replica follows its volume and its preferred zone, from level 4 on.
+ *
+ * @param request whose existing segments are the siblings.
+ * @param node    where the volume is attached, as in {@link Place#node}.
+ */
+public record LocalityRules(Cluster cluster, Request request, Chunk source, int node) {
+    /** The emptiest sound chunks of the node that stay at or below {@code LOCALITY_LOAD_PPM}; none if the node has a replica. */
+    public List<Chunk> localChunks() {
+        if (isLocal() || hasLocalSibling()) {
+            return List.of();
+        }
+        final HardRules hard = new HardRules(cluster, request);
+        final PreferenceRules preference = new PreferenceRules(cluster, request, request.existing());
+        final List<Chunk> chunks = cluster.chunks().values().stream()
+                .filter(chunk -> chunk.place().node() == node && !chunk.isAiling())
+                .filter(chunk -> hard.allows(chunk, request.existing()) && hard.fits(chunk))
+                .filter(chunk -> preference.staysBelow(ConfigKey.LOCALITY_LOAD_PPM, chunk, request.segmentBytes()))
+                .toList();
+        final double least = chunks.stream().mapToDouble(this::fillAfter).min().orElse(0);
+        return chunks.stream().filter(chunk -> fillAfter(chunk) == least).toList();
+    }
+
+    /** Whether a locality or balance move may go to a chunk: it keeps the spread, and takes no segment out of a preferred zone that needs it. */
+    public boolean keepsSpreadAndZone(final Chunk chunk) {
+        return new MoveRules(cluster, request, source).keepsSpread(chunk)
+                && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
+    }
+
+    /** Whether balance must leave the replica: it is the only local one, and its sound chunk would end below the limit of locality plus a gap. */
+    public boolean isKept() {
+        final Settings settings = cluster.settings();
+        final Space space = request.space(source);
+        final long keptPpm = settings.value(ConfigKey.LOCALITY_LOAD_PPM) + settings.value(ConfigKey.BALANCE_START_PPM);
+        return isLocal()
+                && !hasLocalSibling()
+                && !source.isAiling()
+                && space.allocated() - request.segmentBytes() < Settings.ppm(space.capacity(), keptPpm);
+    }
+
+    private boolean isLocal() {
+        return source.place().node() == node;
+    }
+
+    private boolean hasLocalSibling() {
+        return cluster.segmentsIn(request.existing(), Level.NODE, node) > 0;
+    }
+
+    private boolean isZoneShort() {
+        final int share = request.width() == 2 ? 1 : request.width() / 2 + 1;
+        return request.preferredZone() != 0
+                && cluster.segmentsIn(request.existing(), Level.ZONE, request.preferredZone()) < share;
+    }
+
+    private boolean isInZone(final Chunk chunk) {
+        return chunk.place().zone() == request.preferredZone();
+    }
+
+    private double fillAfter(final Chunk chunk) {
+        return (double) (request.space(chunk).allocated() + request.segmentBytes())
+                / request.space(chunk).capacity();
+    }
+}

@@ -1,0 +1,237 @@
+package io.stowage.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MoveGoal;
+import io.stowage.codecs.PauseRebalanceEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RebalanceQueryEncoder;
+import io.stowage.codecs.RebalanceReplyDecoder;
+import io.stowage.codecs.RebalanceWindowEncoder;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForRepositionEncoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.engine.state.RulesLevel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replicas follow their volumes, and balance leaves them there. */
+class LocalityTest {
+    private final SafetyFixture fixture = new SafetyFixture();
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    private static ReserveForRepositionReplyDecoder.ItemsDecoder ask(
+            final SafetyFixture at,
+            final RepositionKind kind,
+            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> more,
+            final int from,
+            final int... siblings) {
+        final var request = at.local.reposition(at.em(SafetyFixture.EM, 1), 9, kind);
+        more.accept(request.item(0, from).replicas((short) 3).redundancyLeft((short) 1));
+        Arrays.stream(siblings).forEach(request::source);
+        at.local.submit(request.encodedLength());
+        return at.repositioned();
+    }
+
+    /** Of an extent on the chunks 1, 3 and 5. */
+    private ReserveForRepositionReplyDecoder.ItemsDecoder follow(final int from, final int node) {
+        return ask(
+                fixture,
+                RepositionKind.MIGRATE,
+                item -> item.goal(MoveGoal.LOCALITY).localNode(node),
+                from,
+                IntStream.of(1, 3, 5).filter(chunk -> chunk != from).toArray());
+    }
+
+    private static Reason balance(final SafetyFixture at, final int node) {
+        return ask(
+                        at,
+                        RepositionKind.MIGRATE,
+                        item -> item.forBalance(BooleanType.TRUE).localNode(node),
+                        1,
+                        3,
+                        5)
+                .reason();
+    }
+
+    /** Half of the chunks hold all data, and a plan is made. */
+    private static void unbalance(final SafetyFixture at, final long version, final int segments) {
+        at.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
+        at.hold(version, segments, 0, segments, 0, segments, 0);
+        at.heartbeat(SafetyFixture.EM, _ -> {});
+        at.tick(1_000);
+    }
+
+    private static BalanceState state(final SafetyFixture at) {
+        at.local.submit(
+                at.local.begin(new RebalanceQueryEncoder(), at.operator()).encodedLength());
+        return at.local.reply(new RebalanceReplyDecoder()).rows().next().state();
+    }
+
+    @Test
+    void shouldGiveEachNewExtentAReplicaOnTheEmptiestLocalChunkUpToItsLimit() {
+        fixture.addChunk(1, "r1");
+        fixture.hold(2, 60, 0, 0, 0, 0, 0, 66);
+        final ReserveForAllocationWriter request = fixture.local.allocation(fixture.em(SafetyFixture.EM, 1), 2);
+        request.item(0).extents(14).replicas((short) 3).localNode(1);
+
+        fixture.local.require(fixture.local.submit(request.encodedLength()));
+
+        final List<Integer> chunks = fixture.grantedChunks();
+        assertThat(IntStream.range(0, 14).map(extent -> chunks.get(3 * extent)))
+                .containsExactly(1, 1, 1, 1, 1, 1, 1, 7, 1, 7, 1, 7, 1, 7);
+        assertThat(follow(3, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+    }
+
+    @Test
+    void shouldMoveOnlyTheReplicaThatKeepsTheSpread() {
+        assertThat(follow(3, 2).reason()).isEqualTo(Reason.MOVE_LOWERS_SPREAD);
+        assertThat(follow(1, 2).destination()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldRefuseANodeThatIsTooFullUnknownOrLocalAlready() {
+        fixture.hold(2, 10, 70, 10, 69, 10, 10);
+
+        assertThat(follow(1, 2).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(follow(1, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(follow(1, 99).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(follow(3, 4).destination()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TOO_FULL",
+                "PAUSED",
+                "WAITS_FOR_RECOVERY",
+                "WAITS_FOR_SPREAD",
+                "TOPOLOGY_CHANGING",
+                "OUTSIDE_WINDOW"
+            })
+    void shouldSuspendLocalityAndSayWhy(final BalanceState why) {
+        switch (why) {
+            case TOO_FULL -> fixture.hold(2, 90, 0, 90, 90, 90, 90);
+            case PAUSED ->
+                fixture.local.submit(fixture.local
+                        .begin(new PauseRebalanceEncoder(), fixture.operator())
+                        .on(BooleanType.TRUE)
+                        .encodedLength());
+            case TOPOLOGY_CHANGING -> fixture.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 10_000);
+            case OUTSIDE_WINDOW ->
+                fixture.local.submit(fixture.local
+                        .begin(new RebalanceWindowEncoder(), fixture.operator())
+                        .startMinute(600)
+                        .endMinute(601)
+                        .encodedLength());
+            default -> {}
+        }
+        fixture.tick(1_000);
+        fixture.reportSpread(row -> row.localityWaiting(1)
+                .rebuilds(why == BalanceState.WAITS_FOR_RECOVERY ? 1 : 0)
+                .movesWaiting(why == BalanceState.WAITS_FOR_SPREAD ? 1 : 0));
+
+        assertThat(follow(1, 2).reason()).isEqualTo(Reason.LOCALITY_SUSPENDED);
+        assertThat(fixture.spread().locality()).isEqualTo(why);
+    }
+
+    @Test
+    void shouldRebuildAndDrainOntoTheLocalNode() {
+        fixture.hold(2, 10, 60, 10, 10, 10, 10);
+        fixture.addChunk(7, "r1");
+        fixture.local.require(fixture.local.removeChunk(fixture.operator(), 1));
+
+        for (final RepositionKind kind : List.of(RepositionKind.RECOVER, RepositionKind.MIGRATE)) {
+            assertThat(ask(fixture, kind, item -> item.localNode(2), 1, 3, 5).destination())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void shouldRepairSpreadOntoTheLocalNode() {
+        fixture.hold(2, 10, 10, 10, 10, 10, 60);
+
+        assertThat(ask(
+                                fixture,
+                                RepositionKind.MIGRATE,
+                                item -> item.goal(MoveGoal.SPREAD).localNode(6),
+                                1,
+                                2,
+                                3)
+                        .destination())
+                .isEqualTo(6);
+        assertThat(ask(
+                                fixture,
+                                RepositionKind.MIGRATE,
+                                item -> item.goal(MoveGoal.SPREAD).localNode(4),
+                                1,
+                                2,
+                                3)
+                        .destination())
+                .isEqualTo(5);
+    }
+
+    @Test
+    void shouldLetBalanceWaitForLocalityUnlessThatIsRefused() {
+        unbalance(fixture, 2, 60);
+
+        fixture.reportSpread(row -> row.localityWaiting(3));
+        assertThat(state(fixture)).isEqualTo(BalanceState.WAITS_FOR_LOCALITY);
+
+        fixture.reportSpread(row -> row.localityRefused(3));
+        assertThat(state(fixture)).isEqualTo(BalanceState.RUNNING);
+        assertThat(fixture.spread().locality()).isEqualTo(BalanceState.BLOCKED);
+    }
+
+    @Test
+    void shouldPlanNoMoveOfLocalDataAtLowLoadAlsoAfterARestart() {
+        fixture.localSegments.putAll(Map.of(1, 12, 3, 12, 5, 12));
+        unbalance(fixture, 2, 12);
+        assertThat(state(fixture)).isEqualTo(BalanceState.EVEN);
+
+        final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
+        final int length = DeterminismTest.take(fixture.engine, snapshot);
+        fixture.engine.load(snapshot, 0, length);
+        assertThat(state(fixture)).isEqualTo(BalanceState.EVEN);
+
+        fixture.localSegments.clear();
+        unbalance(fixture, 3, 12);
+        assertThat(state(fixture)).isEqualTo(BalanceState.RUNNING);
+    }
+
+    @Test
+    void shouldEvictALocalReplicaOnlyFromAChunkThatStaysAtThreeQuarters() {
+        unbalance(fixture, 2, 76);
+
+        assertThat(balance(fixture, 1)).isEqualTo(Reason.NONE);
+        assertThat(balance(fixture, 1)).isEqualTo(Reason.REPLICA_IS_LOCAL);
+        assertThat(balance(fixture, 3)).isEqualTo(Reason.NONE);
+    }
+
+    @Test
+    void shouldDecideAsVersionThreeDidAtItsLevel() {
+        try (SafetyFixture old = new SafetyFixture(RulesLevel.V0_3)) {
+            old.localSegments.putAll(Map.of(1, 12, 3, 12, 5, 12));
+            unbalance(old, 2, 12);
+
+            assertThat(state(old)).isEqualTo(BalanceState.RUNNING);
+            assertThat(balance(old, 1)).isEqualTo(Reason.NONE);
+        }
+    }
+}

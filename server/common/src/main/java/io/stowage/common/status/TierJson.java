@@ -1,0 +1,46 @@
+package io.stowage.common.status;
+
+import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.common.text.Json;
+import io.stowage.server.health.TierState;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The fill, modes and locality of tiers, for programs. What the extent managers count is null unless all their reports are current. */
+public final class TierJson {
+    private TierJson() {}
+
+    public static List<Map<String, @Nullable Object>> of(final List<TierState> tiers) {
+        return tiers.stream().map(TierJson::of).toList();
+    }
+
+    private static Map<String, @Nullable Object> of(final TierState tier) {
+        final PoolTiersRow pool = tier.pool();
+        final SpreadRow.Locality locality = tier.locality();
+        final Map<String, @Nullable Object> json = Json.object(
+                "pool",
+                pool.pool(),
+                "name",
+                tier.name(),
+                "tier",
+                tier.tier(),
+                "sizeBytes",
+                tier.sizeBytes(),
+                "allocatedBytes",
+                tier.allocatedBytes(),
+                "mode",
+                tier.isPerformance() ? pool.drain() : pool.migrate(),
+                "known",
+                tier.isKnown(),
+                "locality",
+                tier.isKnown() ? locality : null);
+        if (tier.isPerformance()) {
+            json.put("pinnedBytes", pool.pinnedBytes());
+            json.put("elevate", pool.elevate());
+            json.put("tiering", tier.isKnown() ? tier.tiering() : null);
+        }
+        return json;
+    }
+}

@@ -1,0 +1,70 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Tier;
+import java.util.List;
+import java.util.Set;
+
+/** What keeps data from its tier, or from its volume's node. Only current reports count. */
+final class TierFindings {
+    /** The other states end without an operator, or are an operator's choice. */
+    private static final Set<BalanceState> BLOCKING =
+            Set.of(BalanceState.BLOCKED, BalanceState.TOO_FULL, BalanceState.NO_SLOTS);
+
+    private TierFindings() {}
+
+    static void add(final List<Finding> findings, final List<TierState> tiers) {
+        for (final TierState tier : tiers) {
+            if (tier.tiering().sinksRefused() > 0) {
+                findings.add(finding(
+                        HealthCode.SINK_BLOCKED,
+                        tier,
+                        tier.tiering().sinksRefused(),
+                        "cannot sink",
+                        TierWords.fill(tier) + "; " + capacityFill(tier.pool())));
+            }
+            if (tier.tiering().pinsRefused() > 0) {
+                findings.add(finding(
+                        HealthCode.PIN_BLOCKED,
+                        tier,
+                        tier.tiering().pinsRefused(),
+                        "cannot be pinned",
+                        TierWords.fill(tier)));
+            }
+            if (BLOCKING.contains(tier.locality().state())) {
+                findings.add(locality(tier));
+            }
+        }
+    }
+
+    private static String capacityFill(final PoolTiersRow pool) {
+        return pool.capacityBytes() == 0
+                ? "the pool has no usable CAPACITY tier"
+                : "the " + Tier.CAPACITY + " tier is "
+                        + Figures.percent(pool.capacityAllocatedBytes(), pool.capacityBytes()) + " allocated";
+    }
+
+    private static Finding locality(final TierState tier) {
+        final BalanceState state = tier.locality().state();
+        final Finding finding = finding(
+                HealthCode.LOCALITY_BLOCKED,
+                tier,
+                tier.locality().waiting() + tier.locality().refused(),
+                "cannot get a local replica: " + TierWords.why(state),
+                TierWords.fill(tier) + "; " + TierWords.moves(tier.locality()));
+        return switch (state) {
+            case TOO_FULL -> finding.withHint("add disks to that tier of the pool, or raise LOCALITY_LOAD_PPM");
+            case NO_SLOTS -> finding.withHint(MoveWords.remedy(state));
+            default -> finding;
+        };
+    }
+
+    private static Finding finding(
+            final HealthCode code, final TierState tier, final long extents, final String what, final String detail) {
+        return Finding.of(
+                code,
+                TierWords.atLeast(tier) + Figures.count(extents, "extent") + " in pool " + tier.name() + ' ' + what,
+                List.of(SpreadFindings.concern(tier.reports(), detail)));
+    }
+}

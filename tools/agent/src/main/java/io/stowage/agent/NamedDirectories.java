@@ -1,0 +1,56 @@
+package io.stowage.agent;
+
+import io.stowage.codecs.Tier;
+import io.stowage.common.text.ToolException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The chunk directories that a person named, by the tier that each is to offer. */
+record NamedDirectories(List<Path> capacity, List<Path> performance) {
+    NamedDirectories {
+        capacity = normalized(capacity);
+        performance = normalized(performance);
+        for (final Path path : performance) {
+            if (capacity.contains(path)) {
+                throw new ToolException(path + " is named for both tiers; give each tier a directory of its own");
+            }
+        }
+    }
+
+    private static List<Path> normalized(final List<Path> paths) {
+        return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+    }
+
+    boolean isEmpty() {
+        return capacity.isEmpty() && performance.isEmpty();
+    }
+
+    /** A site for each directory. A registered chunk keeps its tier: in another one its segments would not be found. */
+    List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
+        for (final ChunkSite site : before.sites()) {
+            if (capacity.isEmpty() && site.tier() == Tier.CAPACITY && !performance.contains(site.directory())) {
+                throw new ToolException(
+                        "only PERFORMANCE directories are named, so the chunk at " + site.directory()
+                                + " would no longer be served; name the CAPACITY directories too, with --chunk-dir or agent.chunk-directories");
+            }
+        }
+        return planner
+                .named(Stream.concat(capacity.stream(), performance.stream()).toList(), before, firstPort)
+                .stream()
+                .map(site -> withTier(site, before))
+                .toList();
+    }
+
+    private ChunkSite withTier(final ChunkSite site, final AgentState before) {
+        final Tier tier = performance.contains(site.directory()) ? Tier.PERFORMANCE : Tier.CAPACITY;
+        for (final ChunkSite known : before.sites()) {
+            if (known.port() == site.port() && known.capacityBytes() > 0 && known.tier() != tier) {
+                throw new ToolException(
+                        site.directory() + " is registered as a chunk of the " + known.tier()
+                                + " tier; to change its tier, remove that chunk with 'stowage chunk remove' and name a new, empty directory");
+            }
+        }
+        return site.withTier(tier);
+    }
+}
