@@ -57,6 +57,7 @@
     <axe-core.version>4.10.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <error-prone.version>2.52.0</error-prone.version>
+    <bouncycastle.version>1.85</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
     <jacoco.version>0.8.15</jacoco.version>
@@ -238,6 +239,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,6 +122,16 @@ public final class HostDirectory {
             DurableFiles.keep(file, member + "\n");
         } catch (final IOException e) {
             throw numberFailed(file, e);
+        }
+    }
+
+    /** The member that last ran on a directory; none if no member did, or its file cannot be read. */
+    public static OptionalInt memberNumber(final Path directory) {
+        try {
+            return OptionalInt.of(Integer.parseInt(
+                    TextReader.read(directory.resolve(MEMBER_NUMBER)).strip()));
+        } catch (final IOException | NumberFormatException none) {
+            return OptionalInt.empty();
         }
     }
 

@@ -416,7 +416,7 @@ class HttpsDoorTest {
             }
         };
         server.replace(host -> new HttpsDoor(
-                new DoorHost(host.context(), host.clusterId(), "aeron:ipc", follower, null, host.errors())));
+                new DoorHost(host.context(), host.clusterId(), "aeron:ipc", follower, null, host.errors()), ""));
 
         final Response answer = connect().get("/v1/space?chunk=1", manager);
 
@@ -680,6 +680,7 @@ class HttpsDoorTest {
         final HttpsLimits usual = HttpsLimits.USUAL;
         server.replace(host -> new HttpsDoor(
                 host,
+                "",
                 new HttpsLimits(
                         usual.bodyBytes(),
                         requests,

@@ -51,7 +51,7 @@ class CommandReferenceTest {
         appendCommand(root);
 
         assertThat(page)
-                .containsOnlyOnce("--tls-ca=")
+                .containsOnlyOnce("Connect only to the cluster with this UUID")
                 .containsOnlyOnce("--where=")
                 .containsOnlyOnce("-V, --version");
         GeneratedPage.assertUpToDate("commands.md", page);

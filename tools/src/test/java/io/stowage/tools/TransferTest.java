@@ -61,9 +61,33 @@ class TransferTest {
     }
 
     @Test
+    void shouldRefuseARepeatedAddressOrIdAndOpenNoListener() throws IOException {
+        final Path file = scratch.resolve("state.jsonl");
+        final String first = """
+                {"command":"registerChunk","chunk":18,"ip":"fd00::2","port":10201}
+                """;
+        for (final List<String> wrong : List.of(
+                List.of(first.replace("18", "19").replace("::", ":0::"), "is already the address of chunk 18 (line 1)"),
+                List.of(first.replace("10201", "10202"), "chunk 18 is active at another address"))) {
+            Files.writeString(file, first + wrong.getFirst());
+
+            // There is no certificate, so a TLS listener would fail.
+            assertThat(Cli.run(
+                                    "import",
+                                    file.toString(),
+                                    "--dir",
+                                    scratch.resolve("home").toString(),
+                                    "-D",
+                                    "tls.endpoint=localhost:0")
+                            .complaint(ExitCode.FAILED))
+                    .contains("line 2: ", wrong.getLast());
+        }
+    }
+
+    @Test
     void shouldKeepAChunkWhosePlaceAnotherHasTakenAndGiveNoIdOfBefore() throws IOException {
         final Path first = imported("first", """
-                {"command":"registerChunk","chunk":5,"ip":"10.0.0.1","port":10201}
+                {"command":"registerChunk","chunk":5,"ip":"10.0.0.1","port":65534}
                 {"command":"registerChunk","chunk":6,"ip":"10.0.0.1","port":10201}""");
 
         final Path second =

@@ -29,6 +29,11 @@ final class Answer {
                 (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
+    /** A piece of a file, in place of JSON. */
+    static Answer ofBytes(final byte[] bytes) {
+        return new Answer(HttpResponseStatus.OK, Map.of("content-type", "application/octet-stream"), bytes);
+    }
+
     /** With the status that fits the reply of the host. */
     static Answer ofReply(final ObjectNode reply) {
         return of(

@@ -177,11 +177,11 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         final boolean isLast = !keepsAlive || decoder.isDropping() || hasInputEnded;
         final FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, answer.status(), Unpooled.wrappedBuffer(answer.body()));
-        answer.headers().forEach(response.headers()::set);
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
                 .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
                 .setInt(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
+        answer.headers().forEach(response.headers()::set);
         HttpUtil.setKeepAlive(response, !isLast);
         state = State.WRITING;
         closeAfter(limits.patience(), context);

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What all connections share that speak JSON over HTTPS: who is let in, and the threads that answer. */
@@ -31,15 +32,17 @@ public final class HttpsDoor implements HttpsSide {
     private final ThreadPoolExecutor threads;
     private final KeptSessions sessions;
     private final HttpsRequests requests;
+    private final ClusterRequests cluster;
 
     /** A request that was let in, and has a place until that is left. */
     record Admitted(List<Role> roles, RequestHead head, Share.Place place) {}
 
-    public HttpsDoor(final DoorHost host) {
-        this(host, HttpsLimits.USUAL);
+    /** The configuration is the text of the server's settings, which a backup includes. */
+    public HttpsDoor(final DoorHost host, final String configuration) {
+        this(host, configuration, HttpsLimits.USUAL);
     }
 
-    HttpsDoor(final DoorHost host, final HttpsLimits limits) {
+    HttpsDoor(final DoorHost host, final String configuration, final HttpsLimits limits) {
         this.host = host;
         this.limits = limits;
         final SessionContext settings = host.context().sessions();
@@ -59,6 +62,7 @@ public final class HttpsDoor implements HttpsSide {
                 limits,
                 threads);
         requests = new HttpsRequests(sessions, limits);
+        cluster = new ClusterRequests(host, limits, configuration);
     }
 
     @Override
@@ -72,7 +76,8 @@ public final class HttpsDoor implements HttpsSide {
         final List<Role> roles = credentials.rolesOf(request.headers(), caller.address(), caller.certified());
         caller.admit();
         final RequestHead head = RequestHead.of(request);
-        if (!host.isLeading()) {
+        final ClusterRoute route = head.route();
+        if ((route == null || route.needsLeader()) && !host.isLeading()) {
             throw toLeader(request.uri());
         }
         return new Admitted(
@@ -84,8 +89,12 @@ public final class HttpsDoor implements HttpsSide {
 
     /** Does not wait. Whatever happens, there is an answer. */
     CompletableFuture<Answer> answer(final Admitted request, final byte[] body) {
+        final ClusterRoute route = request.head().route();
         return CompletableFuture.supplyAsync(
-                        () -> requests.answer(request.roles(), request.head(), body, request.place()), threads)
+                        () -> route == null
+                                ? requests.answer(request.roles(), request.head(), body, request.place())
+                                : cluster.answer(route, request.roles(), request.head(), request.place()),
+                        threads)
                 .exceptionally(failure -> {
                     host.errors().onError(failure);
                     return Refused.unknown("the request failed inside the server; see the server's log")
@@ -121,5 +130,6 @@ public final class HttpsDoor implements HttpsSide {
         } catch (final InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+        CloseHelper.close(host.errors(), cluster);
     }
 }

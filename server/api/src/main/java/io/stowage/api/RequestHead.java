@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,8 +28,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param query      that a GET names; empty for a POST.
  * @param parameters of a GET.
  * @param key        its Idempotency-Key; empty: none.
+ * @param route      if the request is not for the engine; else null.
  */
-record RequestHead(String query, Map<String, List<String>> parameters, String key) {
+record RequestHead(
+        String query,
+        Map<String, List<String>> parameters,
+        String key,
+        @Nullable ClusterRoute route) {
     private static final String ROOT = "/v1";
     private static final String USAGE = "POST a line to " + ROOT + ", or GET a query, as in " + ROOT + "/status";
     private static final List<HttpMethod> COMMAND_METHODS = List.of(HttpMethod.POST);
@@ -49,6 +55,16 @@ record RequestHead(String query, Map<String, List<String>> parameters, String ke
         if (!path.equals(ROOT) && !path.startsWith(ROOT + "/")) {
             throw Refused.malformed(HttpResponseStatus.NOT_FOUND, "there is no such address; " + USAGE);
         }
+        final List<ClusterRoute> routes = ClusterRoute.at(path);
+        if (!routes.isEmpty()) {
+            final ClusterRoute route = routes.stream()
+                    .filter(each -> each.method().equals(request.method()))
+                    .findFirst()
+                    .orElseThrow(() -> wrongMethod(
+                            routes.stream().map(ClusterRoute::method).toList(),
+                            path + " does not take " + request.method()));
+            return new RequestHead("", parameters, "", route);
+        }
         final String query = path.substring(ROOT.length()).replace("/", "");
         final List<HttpMethod> methods = query.isEmpty() ? COMMAND_METHODS : QUERY_METHODS;
         if (!methods.contains(request.method())) {
@@ -58,7 +74,16 @@ record RequestHead(String query, Map<String, List<String>> parameters, String ke
             throw Refused.malformed("a POST has its fields in the body, and none in the address");
         }
         requirePlainBody(request.headers());
-        return new RequestHead(query, parameters, keyOf(request.headers()));
+        return new RequestHead(query, parameters, keyOf(request.headers()), null);
+    }
+
+    /** A parameter that the route requires. */
+    long number(final String name) {
+        final List<String> values = parameters.getOrDefault(name, List.of());
+        if (values.size() != 1 || !values.getFirst().matches("\\d{1,18}")) {
+            throw Refused.malformed("the address needs '" + name + "' once, with a whole number");
+        }
+        return Long.parseLong(values.getFirst());
     }
 
     RequestLine line(final byte[] body) {

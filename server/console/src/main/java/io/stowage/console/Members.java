@@ -2,10 +2,11 @@ package io.stowage.console;
 
 import io.stowage.client.MemberAnswer;
 import io.stowage.common.connect.ServerConnection;
-import io.stowage.common.connect.Unanswered;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.MemberCensus;
+import io.stowage.server.health.Silence;
 import io.stowage.server.session.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class Members {
         if (answers == null || isDue()) {
             withoutLeader = null;
             try (ServerConnection connection = connect()) {
-                answers = connection.rollCall(hosts());
+                answers = connection.census(hosts()).answers();
             }
             askedNs = System.nanoTime();
         }
@@ -47,7 +48,8 @@ final class Members {
         if (withoutLeader == null || !why.equals(askedWhy) || isDue()) {
             answers = null;
             try (ServerConnection connection = connect()) {
-                withoutLeader = Unanswered.diagnose(connection, self.members(), hosts(), () -> "", why);
+                final MemberCensus census = connection.census(hosts());
+                withoutLeader = Silence.ofAll(census.answers(), census.running(), "", why);
             }
             askedWhy = why;
             askedNs = System.nanoTime();

@@ -324,7 +324,7 @@ public final class SnapshotStore {
     }
 
     /** The file of a snapshot, there or not. */
-    Path file(final long position) {
+    public Path file(final long position) {
         return directory.resolve(String.format(Locale.ROOT, "snapshot-%019d.bin", position));
     }
 

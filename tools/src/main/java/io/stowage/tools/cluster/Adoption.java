@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.aeron.cluster.service.ClusterMarkFile;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -16,7 +17,8 @@ import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.snapshot.SnapshotStore;
-import io.stowage.tools.settings.AdminEndpoint;
+import io.stowage.tools.certificates.OldCertificates;
+import io.stowage.tools.certificates.TlsSetup;
 import io.stowage.tools.settings.ConfigurationFile;
 import io.stowage.tools.settings.MachineSecrets;
 import io.stowage.tools.settings.MemberFiles;
@@ -32,11 +34,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   directory of a server                                         -&gt; first member -&gt; its snapshot and log for all members
  *   directory of a member, or backup -&gt; one member -&gt; its journal -&gt; the same, or a server
+ *   backup made over TLS: a snapshot -&gt; one member -&gt; its journal -&gt; the same, or a server
  *   copy of the directory of a server (only restored)             -&gt; a server
  * </pre>
  */
@@ -62,19 +64,6 @@ final class Adoption {
     private static final String SNAPSHOTS = "snapshots";
     private static final List<String> OF_SERVER = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
     private static final List<String> OF_MEMBERS = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
-
-    /** Where it was, and as whom: the rest of the configuration goes with the state. */
-    private static final Set<Key> LEFT = EnumSet.of(
-            Key.SERVER_CLUSTER_ID,
-            Key.SERVER_SECRETS_FILE,
-            Key.SERVER_ENDPOINT,
-            Key.SERVER_DATAGRAM_PORT,
-            Key.MEDIA_AERON_DIRECTORY,
-            Key.MEDIA_EMBEDDED_DRIVER,
-            Key.CLUSTER_MEMBERS,
-            Key.CLUSTER_MEMBER,
-            Key.CLUSTER_NODE,
-            Key.CLIENT_CONNECT);
 
     /** What the old directory is. */
     enum Source {
@@ -90,6 +79,8 @@ final class Adoption {
     private final @Nullable MemberEndpoints members;
     private final Settings settings;
     private final @Nullable Path secretsFile;
+    private final AdoptedConfiguration configuration;
+    private final OldCertificates certificates;
 
     /**
      * What has come of it.
@@ -97,15 +88,31 @@ final class Adoption {
      * @param clusterId   the same as before.
      * @param position    of the state.
      * @param stateHash   of it there.
-     * @param directories that can be started.
+     * @param directories of the new servers.
+     * @param notCopied   settings of the old machine that a new directory lacks.
+     * @param missingFiles TLS files without which a server does not start.
      */
-    record Adopted(String clusterId, long position, String stateHash, List<Path> directories) {
+    record Adopted(
+            String clusterId,
+            long position,
+            String stateHash,
+            List<Path> directories,
+            List<String> notCopied,
+            List<Path> missingFiles) {
         Map<String, @Nullable Object> json() {
             return Json.object(
-                    "cluster", clusterId,
-                    "position", position,
-                    "stateHash", stateHash,
-                    "directories", directories.stream().map(Path::toString).toList());
+                    "cluster",
+                    clusterId,
+                    "position",
+                    position,
+                    "stateHash",
+                    stateHash,
+                    "directories",
+                    directories.stream().map(Path::toString).toList(),
+                    "notCopied",
+                    notCopied,
+                    "missingFiles",
+                    missingFiles.stream().map(Path::toString).toList());
         }
 
         /** For people: what there is, and how it is started. */
@@ -115,6 +122,14 @@ final class Adoption {
             lines.add("state          at position " + position + ", hash " + stateHash
                     + ", the same in the new directories");
             directories.forEach(directory -> lines.add("directory      " + directory));
+            if (!notCopied.isEmpty()) {
+                lines.add("not copied     " + String.join(", ", notCopied) + " (specific to the old machine)");
+            }
+            missingFiles.forEach(file -> lines.add("still needed   " + file));
+            if (!missingFiles.isEmpty()) {
+                lines.add(
+                        "TLS is enabled: before the start, add those files, with a certificate and key for each server's name.");
+            }
             if (isOfMembers) {
                 lines.add("Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir DIR");
             } else {
@@ -137,8 +152,9 @@ final class Adoption {
             final Path from,
             final Path to,
             final @Nullable MemberEndpoints members,
-            final @Nullable Path configuration,
+            final @Nullable Path configurationFile,
             final @Nullable Path secretsFile,
+            final @Nullable Path certificatesDirectory,
             final Map<String, String> overrides) {
         this.source = source;
         this.from = from.toAbsolutePath().normalize();
@@ -149,8 +165,25 @@ final class Adoption {
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(null);
-        this.settings = Settings.load(configuration == null ? own : configuration, overrides);
+        this.settings = Settings.load(configurationFile == null ? own : configurationFile, overrides);
         this.secretsFile = secretsFile;
+        this.configuration = new AdoptedConfiguration(
+                settings,
+                HostDirectory.hasClusterState(from)
+                        || !settings.string(Key.CLUSTER_MEMBERS).isEmpty(),
+                members);
+        if (certificatesDirectory != null && !Files.isDirectory(certificatesDirectory)) {
+            throw new ToolException("--certificates: there is no directory " + certificatesDirectory);
+        }
+        this.certificates = new OldCertificates(
+                settings,
+                Stream.of(certificatesDirectory, from, parentOf(configurationFile), parentOf(secretsFile))
+                        .filter(Objects::nonNull)
+                        .toList());
+    }
+
+    private static @Nullable Path parentOf(final @Nullable Path file) {
+        return file == null ? null : file.toAbsolutePath().getParent();
     }
 
     Adopted run() {
@@ -159,7 +192,8 @@ final class Adoption {
             OwnerOnly.createFolder(to);
             if (!Files.exists(work.resolve(RESULT))) {
                 requireState();
-                for (final Path target : Stream.concat(targets().stream(), MachineSecrets.existing(to).stream())
+                for (final Path target : Stream.of(targets(), MachineSecrets.existing(to), tlsTargets())
+                        .flatMap(List::stream)
                         .toList()) {
                     if (Files.exists(target)) {
                         throw new ToolException(
@@ -182,7 +216,9 @@ final class Adoption {
             throw new ToolException(from
                     + " holds no state: name the data directory of a server or of a member, or a backup, by --from");
         }
-        if (source == Source.BACKUP) {
+        if (Backup.isSnapshotOnly(from)) {
+            Backup.requireWholeSnapshot(from);
+        } else if (source == Source.BACKUP) {
             Backup.requireAtRest(from);
         } else if (!isOfMembers && members == null) {
             throw new ToolException(
@@ -203,6 +239,11 @@ final class Adoption {
                         .toList();
     }
 
+    private List<Path> tlsTargets() {
+        // The operator may have put a server's certificate there already, and it stays.
+        return settings.string(Key.TLS_ENDPOINT).isBlank() ? List.of() : TlsSetup.targets(to, false);
+    }
+
     private void prepare(final Path work) throws IOException {
         // A backup belongs to nobody; whatever was started has a lock, and does not write while this one holds it.
         final boolean isOwned = source == Source.ORIGINAL && Files.exists(from.resolve(LOCK));
@@ -210,9 +251,14 @@ final class Adoption {
                 isOwned ? JournalDirectoryLock.acquire(from, SystemEpochClock.INSTANCE) : null;
         try (lock) {
             final Path prepared = OwnerOnly.createFolder(work.resolve(PREPARED));
-            final Path server = HostDirectory.hasClusterState(from)
-                    ? serverOf(work.resolve("merged"))
-                    : isOwned ? from : copyOfServer(work.resolve("copied"));
+            final Path server;
+            if (HostDirectory.hasClusterState(from)) {
+                server = serverOf(work.resolve("merged"));
+            } else if (Backup.isSnapshotOnly(from)) {
+                server = serverOfSnapshot(work.resolve("loaded"));
+            } else {
+                server = isOwned ? from : copyOfServer(work.resolve("copied"));
+            }
             final Limits limits = limits(server);
             final String result;
             if (members == null) {
@@ -248,6 +294,15 @@ final class Adoption {
         return copied;
     }
 
+    /** A temporary member begins with the snapshot, and so writes the journal that a server needs beside it. */
+    private Path serverOfSnapshot(final Path loaded) throws IOException {
+        final Limits limits = limits(from);
+        final UUID clusterId =
+                UUID.fromString(result(from, limits).lines().findFirst().orElseThrow());
+        FirstMember.saveState(OwnerOnly.createFolder(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
+        return loaded;
+    }
+
     /** One member goes on alone with what the cluster had agreed on; its own journal is that of a server. */
     private Path serverOf(final Path merged) throws IOException {
         final String clusterId = settings.string(Key.SERVER_CLUSTER_ID);
@@ -277,12 +332,23 @@ final class Adoption {
         final Path first = OwnerOnly.createFolder(work.resolve("first"));
         FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
         requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
-        for (final Path directory : MemberFiles.write(
-                prepared, endpoints, clusterId, member -> kept(limits, endpoints, member), secrets())) {
+        final Secrets secrets = secrets();
+        MemberFiles.write(
+                prepared,
+                endpoints,
+                clusterId,
+                member -> withLimits(configuration.of(endpoints, member), limits),
+                secrets);
+        for (final MemberEndpoints.Member member : endpoints.members()) {
+            final Path directory = MemberFiles.directory(prepared, member.id());
             for (final String name : OF_MEMBERS) {
                 copy(first.resolve(name), directory.resolve(name));
             }
+            // It names the media driver of the temporary member.
+            Files.deleteIfExists(directory.resolve(LogCopy.CLUSTER).resolve(ClusterMarkFile.LINK_FILENAME));
+            certificates.copyToServer(directory, member);
         }
+        certificates.copyShared(prepared, configuration.tlsConnect(), secrets);
         return result;
     }
 
@@ -327,47 +393,21 @@ final class Adoption {
         return values;
     }
 
-    /** Of one member: agents that read it must not all be the node of the old machine. */
-    private Map<Key, String> kept(final Limits limits, final MemberEndpoints all, final MemberEndpoints.Member member) {
-        final boolean isHostShared = all.without(member.id()).members().stream()
-                .anyMatch(other -> other.host().equalsIgnoreCase(member.host()));
-        final Map<Key, String> kept = kept(limits, member.host(), isHostShared);
-        kept.remove(Key.AGENT_DATA_IP);
-        kept.remove(Key.AGENT_NODE_NAME);
-        return kept;
-    }
-
-    private Map<Key, String> kept(final Limits limits, final String host, final boolean isHostShared) {
-        final Map<Key, String> kept = new EnumMap<>(Key.class);
-        for (final Key key : Key.values()) {
-            if (settings.isTold(key) && !LEFT.contains(key)) {
-                kept.put(key, settings.text(key));
-            }
-        }
-        kept.computeIfPresent(Key.ADMIN_ENDPOINT, (key, told) -> AdminEndpoint.movedTo(settings, host, isHostShared));
-        limitsOf(limits).forEach((key, value) -> kept.put(key, String.valueOf(value)));
-        return kept;
+    private static Map<Key, String> withLimits(final Map<Key, String> values, final Limits limits) {
+        limitsOf(limits).forEach((key, value) -> values.put(key, String.valueOf(value)));
+        return values;
     }
 
     private void writeServer(final Path directory, final String clusterId, final Limits limits) throws IOException {
-        final Map<Key, String> values = kept(limits, "localhost", false);
-        if (!HostDirectory.hasClusterState(from)) {
-            // The same server again: its clients look for it where it was.
-            Stream.of(
-                            Key.SERVER_ENDPOINT,
-                            Key.SERVER_DATAGRAM_PORT,
-                            Key.ADMIN_ENDPOINT,
-                            Key.MEDIA_AERON_DIRECTORY,
-                            Key.MEDIA_EMBEDDED_DRIVER)
-                    .filter(settings::isTold)
-                    .forEach(key -> values.put(key, settings.text(key)));
-        }
+        final Map<Key, String> values = withLimits(configuration.ofServer(), limits);
         values.put(Key.SERVER_CLUSTER_ID, clusterId);
         DurableFiles.write(
                 directory.resolve(Settings.FILE), ConfigurationFile.text(values), StandardOpenOption.CREATE_NEW);
         final Secrets secrets = secrets();
         SecretsFile.write(directory.resolve(MemberFiles.SECRETS), secrets);
         MachineSecrets.writeMissing(directory, secrets);
+        certificates.copyToServer(directory, null);
+        certificates.copyShared(directory, configuration.tlsConnect(), secrets);
     }
 
     /** The old files of roles, with their modes, in place of those made of the secrets; unless other secrets were named. */
@@ -402,16 +442,24 @@ final class Adoption {
         final List<String> result = Files.readAllLines(work.resolve(RESULT));
         try (Stream<Path> prepared = Files.list(work.resolve(PREPARED))) {
             for (final Path path : prepared.toList()) {
+                if (Files.isRegularFile(path) && Files.exists(to.resolve(path.getFileName()))) {
+                    continue;
+                }
                 Files.move(path, to.resolve(path.getFileName()));
             }
         }
         DurableFiles.forceFolder(to);
         IoUtil.delete(work.toFile(), true);
+        final List<Path> directories = members == null ? List.of(to) : targets();
         return new Adopted(
                 result.getFirst(),
                 Long.parseLong(result.get(1)),
                 result.get(2),
-                members == null ? List.of(to) : targets());
+                directories,
+                configuration.notCopiedTo(directories),
+                directories.stream()
+                        .flatMap(each -> OldCertificates.missingIn(each).stream())
+                        .toList());
     }
 
     private static void copy(final Path tree, final Path target) throws IOException {

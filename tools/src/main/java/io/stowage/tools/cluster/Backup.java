@@ -1,19 +1,16 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.DurableFiles;
-import io.stowage.server.config.Key;
-import io.stowage.tools.settings.ConfigurationFile;
+import io.stowage.server.HostDirectory;
+import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /** The folder of a backup, apart from the state in it. */
 final class Backup {
@@ -23,17 +20,31 @@ final class Backup {
     private Backup() {}
 
     /** Keeps what a restore needs beside the state: the cluster's id, the limits and the other settings. Never secrets. */
-    static void keepConfiguration(final Path folder, final Settings settings) {
-        final Map<Key, String> told = new EnumMap<>(Key.class);
-        for (final Key key : Key.values()) {
-            if (settings.isTold(key)) {
-                told.put(key, settings.text(key));
-            }
-        }
+    static void keepConfiguration(final Path folder, final String text) {
         try {
-            DurableFiles.replace(folder.resolve(CONFIGURATION), ConfigurationFile.text(told));
+            DurableFiles.replace(folder.resolve(CONFIGURATION), text);
         } catch (final IOException e) {
             throw new ToolException(folder + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether it was made over TLS, and holds a snapshot without a log. */
+    static boolean isSnapshotOnly(final Path folder) {
+        return Files.exists(folder.resolve(CONFIGURATION))
+                && Files.exists(folder.resolve("snapshots"))
+                && !HostDirectory.hasClusterState(folder)
+                && !Files.exists(folder.resolve("journal"));
+    }
+
+    /** Refuses a backup whose snapshot is damaged: there is no log to make up for it. */
+    static void requireWholeSnapshot(final Path folder) {
+        final List<SnapshotStore.Checked> found = new SnapshotStore(folder).check();
+        if (found.isEmpty() || found.getFirst().fault() != null) {
+            throw new ToolException(
+                    found.isEmpty()
+                            ? "the backup in " + folder + " has no snapshot; use another backup"
+                            : found.getFirst().file().path() + " is damaged ("
+                                    + found.getFirst().fault() + "); use another backup");
         }
     }
 

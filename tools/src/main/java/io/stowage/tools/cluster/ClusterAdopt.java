@@ -64,6 +64,14 @@ final class ClusterAdopt implements Runnable {
                     "Secrets that the clients use. Default: 'secrets' in --from; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
+    @Option(
+            names = "--certificates",
+            paramLabel = "DIR",
+            description =
+                    "Where the old certificates or the CA are: the output of 'init --tls', or a data directory. Default: beside"
+                            + " --from, --config and --secrets.")
+    private @Nullable Path certificates;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -79,6 +87,7 @@ final class ClusterAdopt implements Runnable {
                 endpoints,
                 configuration,
                 secrets,
+                certificates,
                 Invocation.of(spec).overrides());
         final Adoption.Adopted adopted = adoption.run();
         final Terminal terminal = Invocation.of(spec).terminal();

@@ -1,17 +1,24 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ClientSecrets;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.connect.Target;
 import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
+import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.TlsOptions;
+import io.stowage.tools.settings.ConfigurationFile;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A copy of a running cluster in a folder. */
@@ -26,11 +34,12 @@ import picocli.CommandLine.Spec;
         name = "backup",
         description = {
             "Copy the latest snapshot of a running cluster, and the log after it, into a directory.",
-            "Updates an existing backup. Follows the log until Ctrl-C, unless --once is given."
+            "Updates an existing backup. Follows the log until Ctrl-C, unless --once is given.",
+            "Over TLS, it downloads the current state once, also from a standalone server."
         },
         footer = {
             "",
-            "To back up a standalone server: stop it, copy its data directory with 'cp -aL', and start it again.",
+            "To back up a standalone server without TLS: stop it, copy its data directory with 'cp -aL', and start it again.",
             "The backup contains state and configuration but no secrets: keep a copy of a member's 'secrets' file elsewhere.",
             "Restore it with 'stowage cluster restore'."
         })
@@ -48,6 +57,15 @@ final class ClusterBackupCommand implements Runnable {
                     "The members, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: those of the configuration.")
     private @Nullable String from;
 
+    @Option(
+            names = {"-c", "--connect"},
+            paramLabel = "SERVERS",
+            description = "The TLS listeners of the members, or of a standalone server. Default: client.connect.")
+    private @Nullable String connect;
+
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
+
     @Option(names = "--to", paramLabel = "DIR", required = true, description = "Backup directory.")
     private @Nullable Path to;
 
@@ -62,10 +80,19 @@ final class ClusterBackupCommand implements Runnable {
     @Override
     public void run() {
         final Settings settings = options.settings();
-        final MemberEndpoints members = MemberEndpoints.parse(members(settings));
+
         final Path folder =
                 Objects.requireNonNull(to, "required").toAbsolutePath().normalize();
         final Terminal terminal = Invocation.of(spec).terminal();
+        if (isOverTls(settings)) {
+            download(settings, folder, terminal);
+            return;
+        }
+        final MemberEndpoints members = MemberEndpoints.parse(members(settings));
+        if (Backup.isSnapshotOnly(folder)) {
+            throw new ToolException(
+                    folder + " holds a backup that was made over TLS; choose another directory with --to");
+        }
         final Progress progress = new Progress(terminal);
         try (Running running = Running.until(null, spec.commandLine());
                 LogCopy copy = LogCopy.start(
@@ -74,7 +101,7 @@ final class ClusterBackupCommand implements Runnable {
                                 settings, members.members(), new MemberNames(members, ListedHosts.NONE), false))) {
             // With --from the configuration at hand may be that of another cluster.
             if (from == null) {
-                Backup.keepConfiguration(folder, settings);
+                Backup.keepConfiguration(folder, ConfigurationFile.text(settings.told()));
             }
             boolean isTold = false;
             while (running.goesOn() && !(once && copy.isComplete())) {
@@ -92,6 +119,37 @@ final class ClusterBackupCommand implements Runnable {
                         + copy.words() + "; run the same command again to bring it up to date");
             }
             tell(terminal, copy.holdings());
+        }
+    }
+
+    /** A member's configuration has always meant a copy of the log, whatever its {@code client.connect} says. */
+    private boolean isOverTls(final Settings settings) {
+        final boolean isAskedFor = tls.isWanted() || connect != null;
+        if (isAskedFor && from != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--from copies the log over Aeron; for TLS, use --connect instead");
+        }
+        return isAskedFor
+                || (from == null
+                        && settings.string(Key.CLUSTER_MEMBERS).isEmpty()
+                        && Target.isTls(settings.string(Key.CLIENT_CONNECT)));
+    }
+
+    private void download(final Settings settings, final Path folder, final Terminal terminal) {
+        try (ServerConnection connection = tls.open(
+                connect,
+                options.directory().ofServerOrMember(),
+                settings,
+                options.timeoutNs(),
+                ClientSecrets.of(options.secrets(settings)),
+                null)) {
+            final SnapshotFile saved = BackupDownload.run(connection.api(), folder);
+            terminal.line(
+                    json
+                            ? Json.line(Json.object("position", saved.position(), "bytes", saved.bytes()))
+                            : "holds the state at position " + Text.count(saved.position()) + ", "
+                                    + Text.bytes(saved.bytes())
+                                    + (once ? "" : "; a backup over TLS does not follow the log"));
         }
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 
 /** Who leads. */
 @Command(name = "leader", description = "Show the leader and its client endpoint. Exits with 1 if there is no leader.")
-final class ClusterLeader extends LocalMembersCommand {
+final class ClusterLeader extends MembersCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -14,11 +14,11 @@ final class ClusterLeader extends LocalMembersCommand {
 
     @Override
     public void run() {
-        final MembersView view = view();
+        final MembersView view = view(here());
         final MembersView.Row leader = view.rows().stream()
                 .filter(row -> row.member() == view.leader())
                 .findFirst()
-                .orElseThrow(LocalMembersCommand::noLeader);
+                .orElseThrow(MembersCommand::noLeader);
         if (json) {
             terminal()
                     .line(Json.line(Json.object(

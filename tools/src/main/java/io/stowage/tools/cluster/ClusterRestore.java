@@ -63,6 +63,14 @@ final class ClusterRestore implements Runnable {
                     "Secrets of the old server or of a member. Default: 'secrets' in the backup; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
+    @Option(
+            names = "--certificates",
+            paramLabel = "DIR",
+            description =
+                    "Where the old certificates or the CA are: the output of 'init --tls', or a data directory. Default: beside"
+                            + " --from, --config and --secrets.")
+    private @Nullable Path certificates;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -78,6 +86,7 @@ final class ClusterRestore implements Runnable {
                 endpoints,
                 configuration,
                 secrets,
+                certificates,
                 Invocation.of(spec).overrides());
         final Adoption.Adopted restored = adoption.run();
         final boolean hasNewSecrets = adoption.knownSecrets() == null;

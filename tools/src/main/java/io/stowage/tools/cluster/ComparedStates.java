@@ -2,13 +2,10 @@ package io.stowage.tools.cluster;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
-import io.stowage.common.config.Settings;
 import io.stowage.server.ServerCounter;
-import io.stowage.server.config.Key;
 import io.stowage.tools.settings.MemberFiles;
 import java.io.File;
 import java.nio.MappedByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,12 +25,8 @@ record ComparedStates(long votes, long agreed) {
     static Map<Integer, ComparedStates> ofMembersIn(final List<Path> directories) {
         final Map<Integer, ComparedStates> found = new HashMap<>();
         for (final Path directory : directories) {
-            final Path file = directory.resolve(Settings.FILE);
-            final String member =
-                    Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
-            // A member that was told its number on the command line is not known by it here.
-            if (!member.isEmpty() && MembersView.isRunning(directory)) {
-                found.put(Integer.valueOf(member), read(directory));
+            if (MembersView.isRunning(directory)) {
+                MemberFiles.configuredMember(directory).ifPresent(member -> found.put(member, read(directory)));
             }
         }
         return found;

@@ -66,11 +66,6 @@ final class CopyOptions {
             final List<MemberEndpoints.Member> members,
             final MemberNames names,
             final boolean ofTheLeader) {
-        if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--timeout must be above 0 and at most " + (int) MAX_TIMEOUT_SECONDS + " seconds");
-        }
         return new LogCopySource(
                 members,
                 names,
@@ -78,7 +73,16 @@ final class CopyOptions {
                 secrets(settings),
                 host == null ? OwnAddress.facing(members) : host,
                 settings.smallBytes(Key.CLUSTER_LOG_SEGMENT_BYTES),
-                (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1)));
+                timeoutNs());
+    }
+
+    long timeoutNs() {
+        if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--timeout must be above 0 and at most " + (int) MAX_TIMEOUT_SECONDS + " seconds");
+        }
+        return (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1));
     }
 
     Secrets secrets(final Settings settings) {

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of one member that lives as long as it takes to save its state, on loopback, and takes no clients: no secrets, no port for datagrams or metrics. */
+/** A cluster of one member that lives as long as it takes to save its state, on loopback, and takes no clients: no secrets, no listener of the configuration. */
 final class FirstMember {
     /** That no member has: a list in the state may have those elsewhere. */
     private static final int NUMBER = 99;
@@ -58,12 +58,9 @@ final class FirstMember {
         own.put(Key.CLUSTER_NODE, "");
         own.put(Key.CLUSTER_JOURNAL, "true");
         own.put(Key.SERVER_SECRETS_FILE, "");
-        own.put(Key.SERVER_DATAGRAM_PORT, "none");
-        own.put(Key.MEDIA_AERON_DIRECTORY, "");
-        own.put(Key.MEDIA_EMBEDDED_DRIVER, "true");
-        own.put(Key.ADMIN_ENDPOINT, "none");
         own.put(Key.SERVER_CPUS, "");
-        final ClusterMemberContext context = ServerSettings.memberContext(settings.with(own), directory, NUMBER)
+        final ClusterMemberContext context = ServerSettings.memberContext(
+                        settings.withoutListeners().with(own), directory, NUMBER)
                 .firstState(first)
                 .firstStateIsCopy(isCopy);
         try (ClusterMember member = ClusterMember.launch(context)) {

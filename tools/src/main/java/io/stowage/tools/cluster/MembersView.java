@@ -47,7 +47,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
      *
      * @param endpoint where clients reach it.
      * @param role     LEADER, FOLLOWER, JOINING: it takes part in an election still, and cannot stand in for another one; or SILENT: the leader has not heard of it
-     *     lately, or it does not answer. Only members on this machine say that they join.
+     *     lately, or it does not answer.
      * @param term     leadership term of its newest entry; null where it is not known.
      * @param position that it holds the log up to; null where no leader was asked on its own machine.
      */

@@ -30,6 +30,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     private ConnectOptions connect = new ConnectOptions();
 
     private @Nullable ServerConnection opened;
+    private boolean hasWarned;
 
     /** Made by picocli. */
     protected ClientCommand() {}
@@ -91,8 +92,15 @@ public abstract class ClientCommand implements Callable<Integer> {
         final List<MemberAnswer> members = operator.leaderMember() == MemberAnswer.NONE
                 ? List.of()
                 : connection()
-                        .rollCall(operator.memberList().rows().stream()
-                                .collect(Collectors.toMap(MemberRow::member, MemberRow::host)));
+                        .censusIfKnown(operator.memberList().rows().stream()
+                                .collect(Collectors.toMap(MemberRow::member, MemberRow::host)))
+                        .answers();
+        if (members.isEmpty() && operator.leaderMember() != MemberAnswer.NONE && !hasWarned) {
+            hasWarned = true;
+            terminal()
+                    .error(
+                            "warning: no member reported which members are up; servers before version 0.4 cannot over TLS");
+        }
         return Observation.of(operator, members);
     }
 }

@@ -9,11 +9,9 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClientSecrets;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.connect.Target;
-import io.stowage.common.text.ToolException;
 import io.stowage.server.MediaContext;
 import io.stowage.server.MediaDriverProcess;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.TlsEndpoint;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.settings.DataDirectory;
 import java.nio.file.Path;
@@ -88,11 +86,8 @@ public final class ConnectOptions {
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
         final String told = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
-        if (tls.isWanted() || Target.isTls(told)) {
-            final Target doors =
-                    Target.tls(connect == null && !Target.isTls(told) ? ownDoor(told, settings) : told, path);
-            return ServerConnection.overTls(
-                    doors, tls.files(path, settings), timeoutNs, secrets(path, settings), clusterId);
+        if (isTls()) {
+            return tls.open(connect, path, settings, timeoutNs, secrets(path, settings), clusterId);
         }
         final String aeronDirectory = aeronDirectory(path, settings);
         if (told.isEmpty() && directory.isTold() && !MediaDriverProcess.isAlive(aeronDirectory)) {
@@ -110,19 +105,19 @@ public final class ConnectOptions {
                 Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
     }
 
-    /** With {@code --tls} alone: the configured server, or this machine's own door. */
-    private static String ownDoor(final String configured, final Settings settings) {
-        if (!settings.string(Key.CLIENT_CONNECT).isEmpty()) {
-            return configured;
-        }
-        final String own = settings.string(Key.TLS_ENDPOINT);
-        if (own.isBlank()) {
-            throw new ToolException(
-                    "--tls needs the address of the server's TLS listener: add --connect HOST:PORT, as in its tls.endpoint");
-        }
-        final TlsEndpoint door = TlsEndpoint.parse(own);
-        return (door.address().getAddress().isAnyLocalAddress() ? new TlsEndpoint("localhost", door.port()) : door)
-                .toString();
+    /** Whether {@link #open} connects over TLS. */
+    public boolean isTls() {
+        return tls.isWanted() || Target.isTls(connect == null ? configured(settings()) : connect);
+    }
+
+    /** The value of {@code --connect}; null without it. */
+    public @Nullable String told() {
+        return connect;
+    }
+
+    /** Whether the command line itself names a server or asks for TLS, so that the members on this machine are not meant. */
+    public boolean isRemote() {
+        return connect != null || tls.isWanted();
     }
 
     /** The configuration of this machine's server or member, or of a client. */

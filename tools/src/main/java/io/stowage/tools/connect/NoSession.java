@@ -1,17 +1,15 @@
 package io.stowage.tools.connect;
 
 import io.stowage.client.ServerChannel;
-import io.stowage.client.SessionContext;
-import io.stowage.codecs.Role;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
-import io.stowage.common.connect.Unanswered;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.config.Key;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Figures;
+import io.stowage.server.health.MemberCensus;
 import io.stowage.server.health.Silence;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,21 +29,24 @@ final class NoSession {
      */
     static Diagnosis diagnose(
             final ConnectOptions options, final @Nullable ServerConnection connection, final String why) {
-        final SessionContext session = connection == null ? null : connection.newSession(Role.OPERATOR);
-        if (connection == null || session == null || !ServerChannel.isCluster(session.channel())) {
+        if (connection == null) {
             return Silence.ofAll(List.of(), Set.of(), "", why);
         }
-        final MemberEndpoints members = MemberEndpoints.parse(
-                session.channel().substring(session.channel().indexOf(':') + 1));
         final Path directory = options.directory().ofServerOrMember();
         final Settings settings = options.settings();
-        final String configured = settings.string(Key.CLUSTER_MEMBERS);
-        final boolean isOfThem =
-                !configured.isEmpty() && MemberEndpoints.parse(configured).equals(members);
-        final Map<Integer, String> hosts =
-                isOfThem ? MemberListFile.read(directory).hosts() : Map.of();
+        final boolean isOfThem = !options.isTold() || isListed(settings.string(Key.CLUSTER_MEMBERS), connection);
+        final MemberCensus census = connection.censusIfKnown(
+                isOfThem ? MemberListFile.read(directory).hosts() : Map.of());
+        final boolean hasMemberHere =
+                isOfThem && !settings.string(Key.CLUSTER_MEMBERS).isEmpty();
+        return Silence.ofAll(census.answers(), census.running(), hasMemberHere ? note(directory, settings) : "", why);
+    }
 
-        return Unanswered.diagnose(connection, members, hosts, () -> isOfThem ? note(directory, settings) : "", why);
+    private static boolean isListed(final String members, final ServerConnection connection) {
+        final String name = connection.serverName();
+        return !members.isEmpty()
+                && ServerChannel.isCluster(name)
+                && MemberEndpoints.parse(members).equals(MemberEndpoints.parse(name.substring(name.indexOf(':') + 1)));
     }
 
     /** Since when the cluster stands still, as the member of this machine has seen it. */

@@ -2,15 +2,21 @@ package io.stowage.tools.connect;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ClientSecrets;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.connect.Target;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.tools.settings.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Whether a command speaks over TLS, and with which files. A mixin. */
-final class TlsOptions {
+public final class TlsOptions {
     @Option(
             names = "--tls",
             description =
@@ -33,14 +39,53 @@ final class TlsOptions {
             description = "Private key of the client certificate, unless it is in the same file.")
     private @Nullable Path key;
 
+    /** Made by picocli. */
+    public TlsOptions() {}
+
     /** Who names a file for TLS must not be served without it. */
-    boolean isWanted() {
+    public boolean isWanted() {
         return isAskedFor || ca != null || certificate != null || key != null;
     }
 
-    TlsFiles files(final Path directory, final Settings settings) {
+    /**
+     * Prepares connections to the TLS listeners.
+     *
+     * @param connect as given on the command line; null: those of the configuration, or else this machine's own listener.
+     */
+    public ServerConnection open(
+            final @Nullable String connect,
+            final Path directory,
+            final Settings settings,
+            final long timeoutNs,
+            final ClientSecrets secrets,
+            final @Nullable UUID clusterId) {
+        return ServerConnection.overTls(
+                Target.tls(connect == null ? configured(settings) : connect, directory),
+                files(directory, settings),
+                timeoutNs,
+                secrets,
+                clusterId);
+    }
+
+    private static String configured(final Settings settings) {
+        if (!settings.string(Key.CLIENT_CONNECT).isEmpty()) {
+            return settings.string(Key.CLIENT_CONNECT);
+        }
+        final String own = settings.string(Key.TLS_ENDPOINT);
+        if (own.isBlank()) {
+            throw new ToolException(
+                    "--tls needs the address of the server's TLS listener: add --connect HOST:PORT, as in its tls.endpoint");
+        }
+        final TlsEndpoint listener = TlsEndpoint.parse(own);
+        return (listener.address().getAddress().isAnyLocalAddress()
+                        ? new TlsEndpoint("localhost", listener.port())
+                        : listener)
+                .toString();
+    }
+
+    private TlsFiles files(final Path directory, final Settings settings) {
         final Path told = choose(ca, directory, settings.string(Key.CLIENT_TLS_CA));
-        final Path usual = directory.resolve("ca.crt");
+        final Path usual = DataDirectory.file(directory, "ca.crt");
         final TlsFiles files = new TlsFiles(
                 told == null && Files.exists(usual) ? usual : told,
                 choose(certificate, directory, settings.string(Key.CLIENT_TLS_CERTIFICATE)),
@@ -52,6 +97,6 @@ final class TlsOptions {
     }
 
     private static @Nullable Path choose(final @Nullable Path option, final Path directory, final String configured) {
-        return option != null || configured.isBlank() ? option : directory.resolve(configured.strip());
+        return option != null || configured.isBlank() ? option : DataDirectory.file(directory, configured.strip());
     }
 }

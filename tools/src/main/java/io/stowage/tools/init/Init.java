@@ -6,8 +6,14 @@ import io.stowage.common.text.ToolException;
 import io.stowage.server.DurableFiles;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.tools.certificates.CertificateAuthority;
+import io.stowage.tools.certificates.ClientDirectory;
+import io.stowage.tools.certificates.OldCertificates;
+import io.stowage.tools.certificates.Renewal;
+import io.stowage.tools.certificates.TlsSetup;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.settings.ConfigurationFile;
@@ -19,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,12 +40,14 @@ import picocli.CommandLine.Spec;
 /** Prepares a data directory: the cluster's UUID, the secrets of the roles, and a configuration file. Replaces nothing. */
 @Command(
         name = "init",
-        description = "Prepare a data directory: cluster UUID, secrets, configuration file.",
+        description =
+                "Prepare a data directory: cluster UUID, secrets, configuration file and, with --tls, certificates.",
         footer = {
             "",
             "Required for remote clients: without secrets, a server accepts only local connections.",
             "Copy one file to each other machine, as 'secrets' in its data directory: secrets.agent to storage nodes,",
-            "secrets.extent-manager to extent managers, and secrets.operator to administrators' machines."
+            "secrets.extent-manager to extent managers, and secrets.operator to administrators' machines.",
+            "A secure cluster:  stowage init --dir files --tls --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
         })
 public final class Init implements Runnable {
     @Spec
@@ -69,6 +78,9 @@ public final class Init implements Runnable {
                             + " secrets, write the missing role files, such as secrets.agent.")
     private boolean addSecrets;
 
+    @Mixin
+    private TlsInitOptions tls = new TlsInitOptions();
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -77,6 +89,11 @@ public final class Init implements Runnable {
 
     @Override
     public void run() {
+        tls.check();
+        if (tls.isRenewal()) {
+            renewCertificates();
+            return;
+        }
         if (addSecrets) {
             addSecrets();
             return;
@@ -96,43 +113,76 @@ public final class Init implements Runnable {
         refuseExisting(secrets);
         MachineSecrets.existing(path).forEach(Init::refuseExisting);
         final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
+        final TlsEndpoint endpoint = tls.isWanted() ? tls.ownEndpoint() : null;
+        final TlsSetup setup = endpoint == null ? null : setup(path, cluster, List.of(endpoint));
+        final Map<Key, String> values = new EnumMap<>(Map.of(Key.SERVER_CLUSTER_ID, cluster.toString()));
         final Secrets generated = Secrets.generate(new SecureRandom());
         SecretsFile.write(secrets, generated);
         MachineSecrets.write(path, generated);
+        if (setup != null && endpoint != null) {
+            values.putAll(setup.settings(endpoint));
+            setup.writeServer(path, endpoint);
+            setup.writeShared(path, generated);
+        }
         try {
-            DurableFiles.write(
-                    configuration,
-                    ConfigurationFile.text(Map.of(Key.SERVER_CLUSTER_ID, cluster.toString())),
-                    StandardOpenOption.CREATE_NEW);
+            DurableFiles.write(configuration, ConfigurationFile.text(values), StandardOpenOption.CREATE_NEW);
         } catch (final IOException e) {
             throw new ToolException(configuration + " cannot be written: " + e.getMessage(), e);
         }
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
-                    "cluster",
-                    cluster,
-                    "configuration",
-                    configuration,
-                    "secrets",
-                    secrets,
-                    "directory",
-                    path,
-                    "clientSecrets",
-                    clientSecrets(path))));
+            final Map<String, @Nullable Object> page = Json.object(
+                    "cluster", cluster, "configuration", configuration, "secrets", secrets, "directory", path);
+            terminal.line(Json.line(withClients(page, path, setup, List.of(path))));
             return;
         }
         terminal.line("cluster        " + cluster);
         terminal.line("configuration  " + configuration + " (every key with its default)");
         terminal.line("secrets        " + secrets + " (mode 600, for servers only; grants every role)");
-        sayWhatClientsNeed(terminal, path);
+        describeClients(terminal, path, setup, List.of(path));
         terminal.line("Start the server with: stowage serve --dir " + path);
     }
 
-    private void addSecrets() {
-        if (clusterId != null || members != null) {
+    private TlsSetup setup(final Path path, final UUID cluster, final List<TlsEndpoint> endpoints) {
+        TlsSetup.targets(path, members == null).forEach(Init::refuseExisting);
+        return tls.setup(cluster, endpoints);
+    }
+
+    private void renewCertificates() {
+        if (clusterId != null || members != null || addSecrets) {
             throw new ParameterException(
-                    spec.commandLine(), "--add-secrets is for a server that exists: leave out --cluster and --members");
+                    spec.commandLine(),
+                    "--renew-certificates cannot be combined with --cluster, --members or --add-secrets");
+        }
+        final Renewal renewal = tls.renew(directory.path());
+        final Terminal terminal = Invocation.of(spec).terminal();
+        if (json) {
+            terminal.line(Json.line(Json.object(
+                    "renewed",
+                    renewal.renewed().entrySet().stream()
+                            .map(each -> Json.object(
+                                    "file",
+                                    each.getKey(),
+                                    "expires",
+                                    each.getValue().toEpochMilli()))
+                            .toList(),
+                    "skipped",
+                    renewal.foreign().stream().map(Path::toString).toList())));
+            return;
+        }
+        renewal.renewed()
+                .forEach((file, expiry) -> terminal.line("renewed        " + file + ", valid until " + expiry));
+        renewal.foreign().forEach(file -> terminal.line("skipped        " + file + ", which another CA issued"));
+        terminal.line(
+                "Copy each file over the old one on its machines. The keys are unchanged, and nothing needs a restart.");
+    }
+
+    private void addSecrets() {
+        if (clusterId != null || members != null || tls.isWanted()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--add-secrets is for a server that exists: leave out "
+                            + (tls.isWanted() ? "--tls" : "--cluster and --members"));
         }
         final Path path = directory.path();
         final LateSecrets.Written written =
@@ -163,16 +213,31 @@ public final class Init implements Runnable {
 
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
         final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
-        final List<Path> directories = MemberFiles.write(path, endpoints, cluster, Map.of());
+        final List<TlsEndpoint> listeners = tls.isWanted()
+                ? endpoints.members().stream().map(TlsSetup::endpointOf).toList()
+                : List.of();
+        final TlsSetup setup = tls.isWanted() ? setup(path, cluster, listeners) : null;
+        final Secrets secrets = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), endpoints.ids());
+        final List<Path> directories = MemberFiles.write(
+                path,
+                endpoints,
+                cluster,
+                member -> setup == null ? Map.of() : setup.settings(TlsSetup.endpointOf(member)),
+                secrets);
+        if (setup != null) {
+            for (int i = 0; i < directories.size(); i++) {
+                setup.writeServer(directories.get(i), listeners.get(i));
+            }
+            setup.writeShared(path, secrets);
+        }
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
+            final Map<String, @Nullable Object> page = Json.object(
                     "cluster",
                     cluster,
                     "members",
-                    directories.stream().map(Path::toString).toList(),
-                    "clientSecrets",
-                    clientSecrets(path))));
+                    directories.stream().map(Path::toString).toList());
+            terminal.line(Json.line(withClients(page, path, setup, directories)));
             return;
         }
         terminal.line("cluster        " + cluster);
@@ -180,9 +245,52 @@ public final class Init implements Runnable {
             terminal.line("member " + endpoints.members().get(i).id() + "       " + directories.get(i) + " for "
                     + endpoints.members().get(i).host());
         }
-        sayWhatClientsNeed(terminal, path);
+        describeClients(terminal, path, setup, directories);
         terminal.line(
                 "Copy each directory to its machine (secrets: mode 600), and start there: stowage serve --dir DIR");
+    }
+
+    private static void describeClients(
+            final Terminal terminal, final Path path, final @Nullable TlsSetup setup, final List<Path> servers) {
+        if (setup == null) {
+            sayWhatClientsNeed(terminal, path);
+            return;
+        }
+        String heading = "for clients    ";
+        for (final MachineSecrets each : MachineSecrets.values()) {
+            terminal.line(heading + new ClientDirectory(path, each).path());
+            heading = " ".repeat(heading.length());
+        }
+        if (setup.isOwn()) {
+            terminal.line("CA key         " + CertificateAuthority.keyIn(path)
+                    + " (grants every role; keep it off the servers, for renewals and restores)");
+        }
+        missing(servers).forEach(file -> terminal.line("still needed   " + file + ", from your CA"));
+    }
+
+    private static Map<String, @Nullable Object> withClients(
+            final Map<String, @Nullable Object> page,
+            final Path path,
+            final @Nullable TlsSetup setup,
+            final List<Path> servers) {
+        page.put("clientSecrets", clientSecrets(path));
+        if (setup != null) {
+            final Map<String, @Nullable Object> clients = Json.object();
+            for (final MachineSecrets each : MachineSecrets.values()) {
+                clients.put(
+                        each.machine(), new ClientDirectory(path, each).path().toString());
+            }
+            page.put("clientDirectories", clients);
+            page.put("missingFiles", missing(servers));
+        }
+        return page;
+    }
+
+    private static List<String> missing(final List<Path> servers) {
+        return servers.stream()
+                .flatMap(server -> OldCertificates.missingIn(server).stream())
+                .map(Path::toString)
+                .toList();
     }
 
     private static void sayWhatClientsNeed(final Terminal terminal, final Path path) {

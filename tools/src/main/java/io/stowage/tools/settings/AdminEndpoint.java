@@ -47,15 +47,16 @@ public final class AdminEndpoint {
         if (told == null) {
             return "none";
         }
-        final String moved;
-        if (told.host().matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
-            moved = HostPort.bracketed(told.host());
-        } else if (ResponseChannel.isLoopback(told.host()) && !ResponseChannel.isLoopback(host)) {
-            moved = "localhost";
-        } else {
-            moved = host;
-        }
+        final String moved = movedHost(told.host(), host);
         return told.port() == 0 || isHostShared ? moved : moved + ':' + told.port();
+    }
+
+    /** The address that a listener binds to on another server's host: all addresses stay all, and loopback stays loopback. */
+    public static String movedHost(final String bound, final String host) {
+        if (bound.matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
+            return HostPort.bracketed(bound);
+        }
+        return ResponseChannel.isLoopback(bound) && !ResponseChannel.isLoopback(host) ? "localhost" : host;
     }
 
     /** Any free one where the server's is no port: the server says what is wrong with its endpoint. */

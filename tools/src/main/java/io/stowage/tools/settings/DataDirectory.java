@@ -130,4 +130,23 @@ public final class DataDirectory {
     private static String reason(final IOException e) {
         return e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage();
     }
+
+    /**
+     * Finds a file that the configuration names. The Debian package links {@code stowage.conf} to {@code /etc/stowage}, so a file that is not in the data
+     * directory may be beside the link's target.
+     */
+    public static Path file(final Path directory, final String name) {
+        final Path own = directory.resolve(name);
+        final Path link = directory.resolve(Settings.FILE);
+        if (Files.exists(own) || !Files.isSymbolicLink(link)) {
+            return own;
+        }
+        try {
+            final Path beside =
+                    link.resolveSibling(Files.readSymbolicLink(link)).resolveSibling(name);
+            return Files.exists(beside) ? beside : own;
+        } catch (final IOException e) {
+            throw new ToolException(link + " cannot be read: " + e.getMessage(), e);
+        }
+    }
 }

@@ -40,6 +40,11 @@ public enum MachineSecrets {
         return folder.resolve("secrets." + machine);
     }
 
+    /** The secret that such a machine needs, without the others. */
+    public Secrets of(final Secrets all) {
+        return all.only(role);
+    }
+
     /** Those files that are there already, and would be in the way. */
     public static List<Path> existing(final Path folder) {
         final List<Path> found = new ArrayList<>();

@@ -3,10 +3,12 @@ package io.stowage.tools.settings;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.MediaContext;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -118,8 +120,21 @@ public final class MemberFiles {
         return directory.endsWith("member-" + member);
     }
 
-    /** Directory of a member's media driver: the one that its configuration names, or the default. */
+    /** Whether a directory has the name of a member's below a common parent. */
+    public static boolean isMemberDirectory(final Path directory) {
+        return directory.getFileName() != null && number(directory) >= 0;
+    }
+
+    /**
+     * Directory of a member's media driver: the one that it was last started with, wherever that setting came from. Before its first start, the one that its
+     * configuration names, or the default.
+     */
     public static String aeronDirectory(final Path directory) {
+        final String used =
+                MembersQuery.aeronDirectory(directory.resolve("cluster").toFile());
+        if (used != null) {
+            return used;
+        }
         final Path file = directory.resolve(Settings.FILE);
         final String told =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.MEDIA_AERON_DIRECTORY);
@@ -139,12 +154,12 @@ public final class MemberFiles {
         return isHere ? member : OptionalInt.empty();
     }
 
-    /** Number that a data directory's configuration gives the member; none where it names none. */
+    /** The member's number, from its configuration or else from its last start; none if neither gives it. */
     public static OptionalInt configuredMember(final Path directory) {
         final Path file = directory.resolve(Settings.FILE);
         final String told =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
-        return told.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(told));
+        return told.isEmpty() ? HostDirectory.memberNumber(directory) : OptionalInt.of(Integer.parseInt(told));
     }
 
     /**
@@ -160,7 +175,9 @@ public final class MemberFiles {
             final List<Path> many = below.filter(each -> number(each) >= 0)
                     .sorted((one, other) -> Integer.compare(number(one), number(other)))
                     .toList();
-            return !many.isEmpty() || !Files.exists(path.resolve(Settings.FILE)) ? many : List.of(path);
+            final boolean isOfOne = Files.exists(path.resolve(Settings.FILE))
+                    || HostDirectory.memberNumber(path).isPresent();
+            return many.isEmpty() && isOfOne ? List.of(path) : many;
         } catch (final IOException e) {
             throw new ToolException(path + " cannot be read: " + e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
@@ -30,11 +31,11 @@ public final class ServerSettings {
     /** The context. */
     public static StandaloneServer.Context context(final Settings settings, final Path directory) {
         final StandaloneServer.Context context = new StandaloneServer.Context(
-                        config(settings, key -> !key.section().equals("cluster")))
+                        config(settings, directory, key -> !key.section().equals("cluster")))
                 .directory(directory)
                 .limits(limitsOfOne(settings, directory))
                 .datagramPort(datagramPort(settings))
-                .https(HttpsDoor::new);
+                .https(host -> new HttpsDoor(host, ConfigurationFile.text(settings.told())));
         context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
@@ -58,11 +59,11 @@ public final class ServerSettings {
                     "all members need the same UUID; 'stowage init --members' writes the files of all of them");
         }
         final ClusterMemberContext context = new ClusterMemberContext(
-                        config(settings, key -> key != Key.SERVER_MAX_BATCH_COMMANDS))
+                        config(settings, directory, key -> key != Key.SERVER_MAX_BATCH_COMMANDS))
                 .directory(directory)
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
-                .https(HttpsDoor::new)
+                .https(host -> new HttpsDoor(host, ConfigurationFile.text(settings.told())))
                 .memberId(member == null ? member(settings) : member);
         context.admin(Console.on(
                 AdminEndpoint.of(
@@ -72,9 +73,15 @@ public final class ServerSettings {
         return context;
     }
 
-    private static HostConfig config(final Settings settings, final Predicate<Key> isUsed) {
+    private static HostConfig config(final Settings settings, final Path directory, final Predicate<Key> isUsed) {
         final HostConfig config =
                 settings.config(Key.ofHosts().stream().filter(isUsed).toList());
+        for (final Key key : List.of(Key.TLS_CERTIFICATE, Key.TLS_KEY, Key.TLS_CLIENT_CA)) {
+            final Path file = DataDirectory.file(directory, config.text(key));
+            if (!file.equals(directory.resolve(config.text(key)))) {
+                config.set(key, file.toAbsolutePath().toString());
+            }
+        }
         final String cpus = config.text(Key.SERVER_CPUS);
         try {
             if (!cpus.isEmpty()) {

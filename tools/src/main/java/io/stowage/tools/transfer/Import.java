@@ -2,6 +2,7 @@ package io.stowage.tools.transfer;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
@@ -20,9 +21,12 @@ import io.stowage.tools.settings.DataDirectory;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -88,7 +92,7 @@ public final class Import implements Runnable {
         final Path work = path.resolve("importing");
         IoUtil.delete(work.toFile(), true);
         final StandaloneServer.Context context =
-                ServerSettings.context(settings, work).endpoint("").startAfresh(ems);
+                ServerSettings.context(settings.withoutListeners(), work).startAfresh(ems);
         final String configured = settings.string(Key.SERVER_CLUSTER_ID);
         context.clusterId(
                 clusterId != null ? clusterId : configured.isEmpty() ? UUID.randomUUID() : UUID.fromString(configured));
@@ -155,6 +159,7 @@ public final class Import implements Runnable {
     }
 
     private int apply(final ScenarioRunner runner) {
+        final Map<String, String> registered = new HashMap<>();
         int number = 0;
         try (BufferedReader lines = open()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -169,6 +174,7 @@ public final class Import implements Runnable {
                 }
                 if (line.contains("registerChunk") && !reply.isEmpty()) {
                     requireId(number, read(number, line), read(number, reply));
+                    requireUnique(number, read(number, line), read(number, reply), registered);
                 }
             }
             return number;
@@ -185,6 +191,32 @@ public final class Import implements Runnable {
         if (wanted != 0 && given != wanted) {
             throw new ToolException(file + ", line " + number + ": chunk " + wanted + " would become chunk " + given
                     + "; give it an address of its own, and import without upgrade.level = hold");
+        }
+    }
+
+    /** The engine takes a repeated address for a replaced disk. In a list of chunks it is a mistake. */
+    private void requireUnique(
+            final int number, final JsonNode line, final JsonNode reply, final Map<String, String> registered) {
+        if (!line.path("command").asString("").equals("registerChunk")) {
+            return;
+        }
+        final String chunk = "chunk " + reply.path("chunk").asLong(0);
+        final String address = new HostPort(
+                        canonical(line.path("ip").asString("")),
+                        line.path("port").asInt(0))
+                .toString();
+        final String owner = registered.putIfAbsent(address, chunk + " (line " + number + ")");
+        if (owner != null) {
+            throw new ToolException(file + ", line " + number + ": " + address + " is already the address of " + owner
+                    + "; give each chunk one line, with an address of its own");
+        }
+    }
+
+    private static String canonical(final String ip) {
+        try {
+            return InetAddress.ofLiteral(ip.strip()).getHostAddress();
+        } catch (final IllegalArgumentException notAnAddress) {
+            return ip;
         }
     }
 

@@ -2,10 +2,13 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
+import io.stowage.tools.ServerProcess;
 import io.stowage.tools.released.OneMember;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -46,5 +49,35 @@ class ClusterSnapshotTest {
             assertThat(result.err()).doesNotContain("SNAPSHOT", "could not save");
         } while (!result.err().isEmpty());
         return result.text();
+    }
+
+    @Test
+    void shouldFindAMemberWhoseSettingsWereGivenOnItsCommandLine() throws InterruptedException {
+        final String home = root.resolve("home").toString();
+        try (ServerProcess member = ServerProcess.start(
+                "serve",
+                "--dir",
+                home,
+                "--member",
+                "4",
+                "-D",
+                "cluster.members=4=localhost:" + FreePorts.inARow(10),
+                "-D",
+                "server.cluster-id=" + UUID.randomUUID(),
+                "-D",
+                "media.aeron-directory=" + root.resolve("driver"),
+                "-D",
+                "cluster.log-term-bytes=8MiB",
+                "-D",
+                "limits.space-rows=16384")) {
+            member.await("member 4 leads");
+
+            while (Cli.run("cluster", "snapshot", "--dir", home).status() != 0) {
+                assertThat(member.isAlive()).isTrue();
+                Thread.sleep(100);
+            }
+            assertThat(Cli.run("cluster", "status", "--json", "--dir", home).out())
+                    .contains("stateHashesAgreed");
+        }
     }
 }

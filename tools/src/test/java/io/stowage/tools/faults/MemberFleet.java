@@ -42,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Three members of a cluster, each a process of the real command, which may be killed and started again. */
 final class MemberFleet implements AutoCloseable {
     static final int MEMBERS = 3;
+    /** To which a secure fleet can grow. */
+    static final int MOST_MEMBERS = 5;
     /** Default of {@code cluster.election-timeout}. */
     static final long ELECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -58,7 +60,9 @@ final class MemberFleet implements AutoCloseable {
     private final IntFunction<List<String>> prefixes;
     private final List<String> machineOptions;
     private final List<String> settings;
-    private final String members;
+    private final int firstPort;
+    private final IntFunction<String> hosts;
+    private String members;
     private final Secrets secrets;
     private final List<@Nullable ServerProcess> processes = new ArrayList<>();
     private final List<Program> programs = new ArrayList<>();
@@ -90,15 +94,32 @@ final class MemberFleet implements AutoCloseable {
             final List<String> machineOptions,
             final Consumer<MemberFleet> prepare,
             final String... settings) {
+        this(program, root, hosts, prefixes, machineOptions, prepare, false, settings);
+    }
+
+    private MemberFleet(
+            final Program program,
+            final Path root,
+            final IntFunction<String> hosts,
+            final IntFunction<List<String>> prefixes,
+            final List<String> machineOptions,
+            final Consumer<MemberFleet> prepare,
+            final boolean isSecure,
+            final String... settings) {
         this.root = root;
         this.prefixes = prefixes;
         this.machineOptions = machineOptions;
         this.settings = List.of(settings);
-        final int port = FreePorts.inARow(PORTS_APART * MEMBERS);
-        members = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> member + "=" + hosts.apply(member) + ':' + (port + PORTS_APART * member))
-                .collect(Collectors.joining(","));
-        ServerProcess.run(program, "init", "--dir", root.toString(), "--members", members);
+        this.hosts = hosts;
+        // FreePorts holds the first TCP port of each ten, and the TLS port lies below the base port.
+        firstPort =
+                isSecure ? FreePorts.inARow(PORTS_APART * MOST_MEMBERS) + 2 : FreePorts.inARow(PORTS_APART * MEMBERS);
+        members = list(MEMBERS);
+        if (isSecure) {
+            ServerProcess.run(Program.present(), "init", "--dir", root.toString(), "--members", members, "--tls");
+        } else {
+            ServerProcess.run(program, "init", "--dir", root.toString(), "--members", members);
+        }
         secrets = SecretsFile.read(directory(0).resolve("secrets"));
         prepare.accept(this);
         for (int member = 0; member < MEMBERS; member++) {
@@ -106,6 +127,39 @@ final class MemberFleet implements AutoCloseable {
             programs.add(program);
             start(member);
         }
+    }
+
+    /** On loopback, with the files of {@code init --tls}. */
+    static MemberFleet secure(final Program program, final Path root, final String... settings) {
+        return new MemberFleet(
+                program, root, any -> "localhost", any -> List.of(), List.of(), fleet -> {}, true, settings);
+    }
+
+    /** The value of {@code --members} for a number of them. */
+    String list(final int count) {
+        return IntStream.range(0, count)
+                .mapToObj(member -> member + "=" + hosts.apply(member) + ':' + (firstPort + PORTS_APART * member))
+                .collect(Collectors.joining(","));
+    }
+
+    /** The TLS port of a member of a secure fleet. */
+    int tlsPort(final int member) {
+        return firstPort + PORTS_APART * member - 1;
+    }
+
+    int size() {
+        return processes.size();
+    }
+
+    /** Starts the directories that a restore or a conversion has written. */
+    void startAll(final int count) {
+        members = list(count);
+        while (size() < count) {
+            processes.add(null);
+            programs.add(Program.present());
+        }
+        IntStream.range(0, count).forEach(this::start);
+        awaitCaughtUp();
     }
 
     /** On loopback, with further lines in each member's configuration file. */
@@ -312,7 +366,7 @@ final class MemberFleet implements AutoCloseable {
 
     /** All run, in the process that was started last, and no chunk is taken for silent. */
     void requireCalm() {
-        for (int member = 0; member < MEMBERS; member++) {
+        for (int member = 0; member < size(); member++) {
             if (!process(member).isAlive()) {
                 throw new AssertionError(
                         "member " + member + " ended: " + process(member).said());
@@ -380,14 +434,14 @@ final class MemberFleet implements AutoCloseable {
         }
     }
 
-    private static boolean isEachGreater(final long[] now, final long[] before) {
-        return IntStream.range(0, MEMBERS).allMatch(member -> now[member] > before[member]);
+    private boolean isEachGreater(final long[] now, final long[] before) {
+        return IntStream.range(0, size()).allMatch(member -> now[member] > before[member]);
     }
 
     /** At how many positions each had the state of a majority. */
     private long[] agreed(final long deadlineNs) {
         while (true) {
-            final long[] agreed = new long[MEMBERS];
+            final long[] agreed = new long[size()];
             int heard = 0;
             for (final JsonNode row : status()) {
                 final JsonNode count = row.get("stateHashesAgreed");
@@ -396,7 +450,7 @@ final class MemberFleet implements AutoCloseable {
                     heard++;
                 }
             }
-            if (heard == MEMBERS) {
+            if (heard == size()) {
                 return agreed;
             }
             pause(deadlineNs, "not all members run");
@@ -455,7 +509,7 @@ final class MemberFleet implements AutoCloseable {
                 heard += List.of("LEADER", "FOLLOWER").contains(row.get("role").asString()) ? 1 : 0;
                 least = Math.min(least, position);
             }
-            if (wanted >= 0 && heard == MEMBERS && least >= wanted) {
+            if (wanted >= 0 && heard == size() && least >= wanted) {
                 return;
             }
             pause(deadlineNs, "not all members have the log up to " + wanted);
@@ -475,23 +529,23 @@ final class MemberFleet implements AutoCloseable {
     }
 
     private LongStream journalEnds() {
-        return IntStream.range(0, MEMBERS)
+        return IntStream.range(0, size())
                 .mapToLong(member -> JournalVerifier.verify(directory(member)).lastPosition());
     }
 
     /** Ends all in order, and waits until their words are said. */
     void stop() {
-        for (int member = 0; member < MEMBERS; member++) {
+        for (int member = 0; member < size(); member++) {
             process(member).terminate();
         }
-        for (int member = 0; member < MEMBERS; member++) {
+        for (int member = 0; member < size(); member++) {
             process(member).awaitExit();
         }
     }
 
     /** That the journals of all are equal as far as they reach, as the command says it; they must have ended. */
     String compareHistories() {
-        return IntStream.range(1, MEMBERS)
+        return IntStream.range(1, size())
                 .mapToObj(member -> command(
                                 "journal",
                                 "diff",
@@ -551,7 +605,7 @@ final class MemberFleet implements AutoCloseable {
     /** The members' own words so far. */
     String said() {
         final StringBuilder text = new StringBuilder();
-        for (int member = 0; member < MEMBERS; member++) {
+        for (int member = 0; member < size(); member++) {
             text.append("member ")
                     .append(member)
                     .append(process(member).isAlive() ? " runs:\n  " : " has ended:\n  ")

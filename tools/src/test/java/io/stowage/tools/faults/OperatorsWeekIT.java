@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A week of work on a cluster of real processes, with the example's block store on top and its users writing. At each step {@code health} says what is wrong, the
+ * A week of work on a cluster of real processes with secrets and TLS, with an agent, the example's block store and its users writing. At each step {@code health} says what is wrong, the
  * commands of its hints are run as they stand, and they lead back to OK. No user sees a wrong byte or an error.
  */
 @Tag("long")
@@ -33,21 +35,27 @@ class OperatorsWeekIT {
     @Timeout(3_000)
     void shouldLeadThroughEachStep() throws Exception {
         BlockStoreFaults.assumePrograms();
-        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"));
-                BlockStore store = BlockStore.on(fleet, scratch, "128M");
+        try (MemberFleet fleet = MemberFleet.secure(ReleasedProgram.V0_3.build(), scratch.resolve("members"));
+                BlockStore store = overTls(fleet);
+                SecureSetup setup = new SecureSetup(fleet, scratch);
                 DiskUsers users = new DiskUsers(scratch, store, Long.getLong("tests.seed", 1))) {
             final Week week = new Week(fleet, store, users, scratch);
             store.order("config", "set", "RECOVER_DELAY_MS", "15s");
             store.order("config", "set", "EM_SESSION_TIMEOUT_MS", "10s");
             store.await(() -> store.replicas().size() == DiskUsers.EXTENTS ? "" : "not all extents are written");
 
-            week.step("grow", store::addNode);
+            week.step("upgrade from 0.3, one member at a time", setup::upgrade);
+            week.step("start an agent", setup::startAgent);
+            week.step("renew the certificates", setup::renewCertificates);
+            week.step("add a node", store::addNode);
             week.step("replace a dead disk", week::replaceADeadDisk);
             week.step("reboot in maintenance", week::reboot);
             week.step("lose a node, while its extent manager is away", week::loseANode);
             week.step("remove a node", week::removeANode);
             week.step("rename a node", week::renameANode);
             week.step("fill up", week::fillUp);
+            week.step("grow to five members", setup::grow);
+            week.step("rotate the CA", () -> setup.rotateCa(store));
             week.step("restore a backup", week::restoreABackup);
 
             users.finish();
@@ -55,6 +63,16 @@ class OperatorsWeekIT {
             store.requireSameReplicas();
             fleet.stop();
         }
+    }
+
+    /** Its programs list the members that will be added too, so they need no restart for them. */
+    private BlockStore overTls(final MemberFleet fleet) throws IOException {
+        fleet.awaitCaughtUp();
+        final String channel = IntStream.range(0, MemberFleet.MOST_MEMBERS)
+                .mapToObj(member -> "localhost:" + fleet.tlsPort(member))
+                .collect(Collectors.joining(",", "tls:", ""));
+        final Path ca = Files.copy(fleet.root().resolve("ca/ca.crt"), scratch.resolve(SecureSetup.STORE_CA));
+        return new BlockStore(scratch, fleet.root(), channel, channel, "128M", List.of("-DtlsCa=" + ca));
     }
 
     private record Week(MemberFleet fleet, BlockStore store, DiskUsers users, Path scratch) {
@@ -151,27 +169,19 @@ class OperatorsWeekIT {
         void restoreABackup() throws IOException {
             final Path backup = scratch.resolve("backup");
             final Path old = scratch.resolve("old members");
-            assertThat(fleet.run(
-                                    "cluster",
-                                    "backup",
-                                    "--once",
-                                    "--dir",
-                                    fleet.directory(0).toString(),
-                                    "--to",
-                                    backup.toString())
-                            .awaitExit())
-                    .isZero();
+            run("cluster backup --to " + backup);
             store.addNode();
             store.ask("PUT", "/later/24M/thick");
             assertThat(store.daemons.getLast().files("thick")).isNotEmpty();
 
-            for (int member = 0; member < MemberFleet.MEMBERS; member++) {
+            for (int member = 0; member < fleet.size() - 1; member++) {
                 fleet.process(member).kill();
             }
             assertThat(finding("MEMBER_SILENT", "no majority is left")
                             .get("hint")
                             .asString())
                     .contains("'stowage cluster restore'");
+            fleet.process(fleet.size() - 1).kill();
             Files.move(fleet.root(), old);
             final List<String> restore = new ArrayList<>(List.of("cluster", "restore", "--from", backup.toString()));
             restore.addAll(List.of(
@@ -184,10 +194,11 @@ class OperatorsWeekIT {
             assertThat(restoring.awaitExit()).as("%s", restoring.output()).isZero();
             System.out.println(String.join("\n", restoring.output()));
             IoUtil.delete(old.toFile(), false);
-            for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-                fleet.start(member);
-            }
-            fleet.awaitCaughtUp();
+            fleet.startAll(fleet.size());
+        }
+
+        private String operator() {
+            return fleet.root().resolve("clients/operator").toString();
         }
 
         private Daemon fullest() {
@@ -198,8 +209,7 @@ class OperatorsWeekIT {
         }
 
         private List<JsonNode> findings() {
-            return Cli.parse(Cli.run("health", "--json", "--dir", fleet.root().toString())
-                            .out())
+            return Cli.parse(Cli.run("health", "--json", "--dir", operator()).out())
                     .get("findings")
                     .valueStream()
                     .toList();
@@ -235,7 +245,7 @@ class OperatorsWeekIT {
 
         private String run(final String command) {
             final List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-            words.addAll(List.of("--timeout", "60", "--dir", fleet.root().toString()));
+            words.addAll(List.of("--timeout", "60", "--dir", operator()));
             final Cli.Result result = Cli.run(words.toArray(String[]::new));
             System.out.println("$ stowage " + command + "\n" + result.err() + result.out());
             assertThat(result.status()).as(result.err()).isZero();

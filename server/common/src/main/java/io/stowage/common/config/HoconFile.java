@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.stowage.codecs.wire.TextReader;
@@ -21,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** A configuration file as editors save it, and what it includes. */
 final class HoconFile {
     private static final Pattern TYPOGRAPHIC_QUOTES = Pattern.compile("[\\p{Pi}\\p{Pf}\u201E]");
+
+    private static final Pattern BLANK = Pattern.compile("\\s*((#|//).*)?");
+    private static final Pattern EMPTY_VALUE = Pattern.compile("\\s*[\\w.\"-]+\\s*[=:]" + BLANK);
+
+    /** The start of another setting or section, or the end of this one. */
+    private static final Pattern NO_VALUE = Pattern.compile("\\s*(}|[\\w.-]+\\s*[=:{])");
 
     private HoconFile() {}
 
@@ -54,12 +61,39 @@ final class HoconFile {
         final Path file = files.getLast();
         // The first one is HOCON, whatever its name.
         final boolean isProperties = files.size() > 1 && file.toString().endsWith(".properties");
-        return ConfigFactory.parseString(
-                text,
-                ConfigParseOptions.defaults()
-                        .setSyntax(isProperties ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
-                        .setOriginDescription(file.toString())
-                        .setIncluder(new Neighbours(files, null)));
+        try {
+            return ConfigFactory.parseString(
+                    text,
+                    ConfigParseOptions.defaults()
+                            .setSyntax(isProperties ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
+                            .setOriginDescription(file.toString())
+                            .setIncluder(new Neighbours(files, null)));
+        } catch (final ConfigException malformed) {
+            requireValueBefore(file, text, malformed);
+            throw malformed;
+        }
+    }
+
+    /** HOCON looks for a missing value on the following lines, and then blames one of those. */
+    private static void requireValueBefore(final Path file, final String text, final ConfigException malformed) {
+        final ConfigOrigin origin = malformed.origin();
+        if (origin == null || !origin.description().startsWith(file + ":")) {
+            return;
+        }
+        final List<String> lines = text.lines().toList();
+        for (int i = 0; i < Math.min(origin.lineNumber(), lines.size()); i++) {
+            if (EMPTY_VALUE.matcher(lines.get(i)).matches()
+                    && lines.stream()
+                            .skip(i + 1L)
+                            .filter(line -> !BLANK.matcher(line).matches())
+                            .limit(1)
+                            .allMatch(line -> NO_VALUE.matcher(line).lookingAt())) {
+                throw new ToolException(
+                        file + ":" + (i + 1) + ": '" + lines.get(i).strip()
+                                + "' has no value; write \"\" for an empty one, or remove the line",
+                        malformed);
+            }
+        }
     }
 
     private static String hint(final String text, final ConfigException malformed) {

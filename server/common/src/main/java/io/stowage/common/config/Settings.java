@@ -1,5 +1,6 @@
 package io.stowage.common.config;
 
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +106,44 @@ public final class Settings {
         }
         addPaths(found, overrides, "-D ", "command line");
         return new Settings(found);
+    }
+
+    /**
+     * Reads one file alone, whatever the environment of this process says.
+     *
+     * @throws ToolException if the file cannot be read, or has an unknown key.
+     */
+    public static Settings ofFile(final Path file) {
+        return load(null, file, Map.of(), Map.of(), Map.of());
+    }
+
+    /** Every value that is not a default, as it is written in a file; a new map that the caller may change. */
+    public Map<Key, String> told() {
+        final Map<Key, String> told = new EnumMap<>(Key.class);
+        for (final Key key : Key.values()) {
+            if (isTold(key)) {
+                told.put(
+                        key,
+                        setting(key).value instanceof List<?> list
+                                ? list.stream()
+                                        .map(element -> ConfigUtil.quoteString(String.valueOf(element)))
+                                        .collect(Collectors.joining(", ", "[", "]"))
+                                : text(key));
+            }
+        }
+        return told;
+    }
+
+    /** The same without the listeners that the configuration enables, for a host that runs inside a command and serves nobody else. */
+    public Settings withoutListeners() {
+        final Map<Key, @Nullable String> closed = new EnumMap<>(Key.class);
+        closed.put(Key.SERVER_ENDPOINT, "");
+        closed.put(Key.SERVER_DATAGRAM_PORT, "none");
+        closed.put(Key.ADMIN_ENDPOINT, "none");
+        closed.put(Key.TLS_ENDPOINT, "");
+        closed.put(Key.MEDIA_AERON_DIRECTORY, "");
+        closed.put(Key.MEDIA_EMBEDDED_DRIVER, "true");
+        return with(closed);
     }
 
     /**

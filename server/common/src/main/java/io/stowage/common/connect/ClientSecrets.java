@@ -25,7 +25,7 @@ public final class ClientSecrets {
     }
 
     /** Those of a command that soon ends. */
-    static ClientSecrets of(final Secrets secrets) {
+    public static ClientSecrets of(final Secrets secrets) {
         return new ClientSecrets(null, secrets);
     }
 

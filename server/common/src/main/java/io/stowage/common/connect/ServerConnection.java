@@ -2,9 +2,7 @@ package io.stowage.common.connect;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.OwnDriver;
-import io.stowage.client.RollCall;
 import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
@@ -19,10 +17,12 @@ import io.stowage.server.DriverClock;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.health.MemberCensus;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 /** The way to a server: its media driver over IPC, a small one of our own over UDP, or TLS. Shared by all sessions of a process. */
 public final class ServerConnection implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
-    /** After that long a leader, too, takes a member for silent. */
-    private static final long ROLL_CALL_NS = TimeUnit.SECONDS.toNanos(3);
-
     private static final ErrorHandler SILENT = error -> {};
 
     private final Target target;
@@ -44,6 +41,7 @@ public final class ServerConnection implements AutoCloseable {
     private final @Nullable UUID clusterId;
     private final @Nullable OwnDriver driver;
     private final @Nullable Aeron aeron;
+    private final @Nullable TlsFiles tlsFiles;
     private final @Nullable TlsConnector tls;
     private final Pace pace;
 
@@ -54,7 +52,7 @@ public final class ServerConnection implements AutoCloseable {
             final @Nullable UUID clusterId,
             final @Nullable OwnDriver driver,
             final @Nullable Aeron aeron,
-            final @Nullable TlsConnector tls,
+            final @Nullable TlsFiles tlsFiles,
             final Pace pace) {
         this.target = target;
         this.timeoutNs = timeoutNs;
@@ -62,7 +60,8 @@ public final class ServerConnection implements AutoCloseable {
         this.clusterId = clusterId;
         this.driver = driver;
         this.aeron = aeron;
-        this.tls = tls;
+        this.tlsFiles = tlsFiles;
+        this.tls = tlsFiles == null ? null : new TlsConnector(tlsFiles);
         this.pace = pace;
     }
 
@@ -96,8 +95,7 @@ public final class ServerConnection implements AutoCloseable {
             final long timeoutNs,
             final ClientSecrets secrets,
             final @Nullable UUID clusterId) {
-        return new ServerConnection(
-                target, timeoutNs, secrets, clusterId, null, null, new TlsConnector(files), new Pace());
+        return new ServerConnection(target, timeoutNs, secrets, clusterId, null, null, files, new Pace());
     }
 
     /** Reaches a server of this process: its media driver and channel; to be closed before the server. */
@@ -116,27 +114,45 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /**
-     * Asks every member of a cluster whom it follows, without a secret.
+     * Finds out which members are up, which takes seconds if one is not. Over TLS a member does that for this client.
      *
-     * @param hosts by member, where the member list has it; none or empty: where its name leads.
-     * @return a row for each member.
+     * @param hosts by member, where the member list has moved it; used over Aeron only.
+     * @throws NoAnswerException over TLS, if no member tells.
      */
-    public static List<MemberAnswer> rollCall(final String channel, final Map<Integer, String> hosts) {
-        ServerChannel.check(channel);
-        final Target target = new Target(channel, null, channel, Path.of(""));
-        try (ServerConnection connection = open(target, ROLL_CALL_NS, ClientSecrets.of(Secrets.NONE), null)) {
-            return connection.rollCall(hosts);
+    public MemberCensus census(final Map<Integer, String> hosts) {
+        if (isTls()) {
+            return api().census();
+        }
+        final String channel = target.channel();
+        return ServerChannel.isCluster(channel)
+                ? MemberCensus.take(
+                        newSession(Role.OPERATOR),
+                        MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1)),
+                        hosts)
+                : MemberCensus.NONE;
+    }
+
+    /** As {@link #census}, but without members if none tells: servers before version 0.4 do not over TLS. */
+    public MemberCensus censusIfKnown(final Map<Integer, String> hosts) {
+        try {
+            return census(hosts);
+        } catch (final NoAnswerException unknown) {
+            return MemberCensus.NONE;
         }
     }
 
-    /**
-     * Asks every member of the cluster whom it follows.
-     *
-     * @param hosts by member, where the member list has it; none or empty: where its name leads.
-     * @return a row for each member; none of a server that stands alone.
-     */
-    public List<MemberAnswer> rollCall(final Map<Integer, String> hosts) {
-        return RollCall.ask(newSession(Role.OPERATOR).connectTimeoutNs(ROLL_CALL_NS), hosts);
+    /** Whether the connection uses TLS. */
+    public boolean isTls() {
+        return tlsFiles != null;
+    }
+
+    /** The HTTPS routes of the same servers; only if {@link #isTls}. */
+    public ClusterApi api() {
+        return new ClusterApi(
+                Stream.of(target.name().split(",")).map(TlsEndpoint::parse).toList(),
+                Objects.requireNonNull(tlsFiles, "not a TLS connection"),
+                secrets,
+                timeoutNs);
     }
 
     /** Nobody waits for its answers from now on, as for those to an agent: its threads rest for long while nothing comes. */
@@ -170,13 +186,6 @@ public final class ServerConnection implements AutoCloseable {
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();
         return datagrams == null ? List.of(target.channel()) : List.of(datagrams, target.channel());
-    }
-
-    /** The TLS listeners that were named; none without TLS. */
-    public List<TlsEndpoint> tlsEndpoints() {
-        return tls == null
-                ? List.of()
-                : Stream.of(target.name().split(",")).map(TlsEndpoint::parse).toList();
     }
 
     /** The server's name for people: as in {@code localhost:5707}. */

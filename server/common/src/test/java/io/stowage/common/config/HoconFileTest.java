@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration files as editors and systems leave them. */
 class HoconFileTest {
@@ -100,5 +101,30 @@ class HoconFileTest {
         assertThatThrownBy(() -> HoconFile.read(file))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("the configuration file " + file + " includes itself");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "agent {\n  zone =\n  rack = r1\n}\n",
+                "agent {\n  zone = # later\n\n  # Rack of this node.\n  #rack = r1\n}\n",
+                "agent.chunks = 7\r\nagent.zone :\r\nserver { idle = spin }\r\n",
+                "agent.chunks = 7\nagent.zone =\nagent.rack =\nagent.brick = b\n",
+                "agent.chunks = 7\nagent.zone = "
+            })
+    void shouldBlameTheLineThatHasNoValue(final String text) throws IOException {
+        final Path file = Files.writeString(directory.resolve("stowage.conf"), text);
+
+        assertThatThrownBy(() -> HoconFile.read(file))
+                .hasMessageStartingWith(file + ":2: '")
+                .hasMessageContaining("has no value");
+    }
+
+    @Test
+    void shouldNotBlameAValueThatIsOnTheNextLine() throws IOException {
+        final Path file =
+                Files.writeString(directory.resolve("stowage.conf"), "agent.zone =\n  east\nagent.rack = a,b\n");
+
+        assertThatThrownBy(() -> HoconFile.read(file)).hasMessageContaining("not well formed");
     }
 }

@@ -77,6 +77,16 @@ public final class MembersQuery {
         }
     }
 
+    /** The media driver's directory at a member's last start, which holds its mark files; null if it never started here. */
+    public static @Nullable String aeronDirectory(final File clusterDirectory) {
+        try {
+            final File marks = markFiles(clusterDirectory);
+            return marks.equals(clusterDirectory) ? null : marks.getParent();
+        } catch (final IOException unreadable) {
+            return null;
+        }
+    }
+
     /** Where the mark file is: Aeron leaves a file that names the folder where it is another one. */
     private static File markFiles(final File clusterDirectory) throws IOException {
         final File link = new File(clusterDirectory, ClusterMarkFile.LINK_FILENAME);

@@ -4,6 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.snapshot.SnapshotStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The state of a server that stood alone, as a new cluster begins with it. */
@@ -15,7 +16,10 @@ public final class FirstState {
         final Engine engine = new SnapshotStore(server).restore(limits).engine();
         boolean isWhole = false;
         try {
-            JournalReplay.run(server, engine);
+            // A backup made over TLS is a snapshot alone.
+            if (engine.position() == 0 || Files.exists(server.resolve("journal"))) {
+                JournalReplay.run(server, engine);
+            }
             engine.verify();
             engine.forgetMemberList();
             isWhole = true;

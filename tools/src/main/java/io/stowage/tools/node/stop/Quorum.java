@@ -8,12 +8,8 @@ import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Text;
-import io.stowage.server.door.TlsEndpoint;
 import io.stowage.tools.drain.StopSet;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +28,6 @@ import java.util.stream.Stream;
  * @param isCluster false for a standalone server.
  */
 record Quorum(List<Member> members, boolean isCluster) {
-    private static final int CONNECT_TIMEOUT_MS = 3_000;
-
     /**
      * One member.
      *
@@ -48,22 +42,11 @@ record Quorum(List<Member> members, boolean isCluster) {
             return new Quorum(List.of(), false);
         }
         final List<NodeRow> nodes = operator.nodes();
-        final List<TlsEndpoint> listeners = connection.tlsEndpoints();
-        if (!listeners.isEmpty()) {
-            // Over TLS only the members that the command line names are known, and a single name may be a load
-            // balancer.
-            return new Quorum(
-                    listeners.stream()
-                            .filter(_ -> listeners.size() > 1)
-                            .map(each -> new Member(each.toString(), nodesAt(each.host(), nodes), accepts(each)))
-                            .toList(),
-                    true);
-        }
         final Map<Integer, String> moved = operator.memberList().rows().stream()
                 .filter(row -> !row.host().isEmpty())
                 .collect(Collectors.toMap(MemberRow::member, MemberRow::host));
         return new Quorum(
-                connection.rollCall(moved).stream()
+                connection.censusIfKnown(moved).answers().stream()
                         .map(each -> new Member(
                                 "member " + each.member(),
                                 nodesAt(moved.getOrDefault(each.member(), hostOf(each.endpoint())), nodes),
@@ -90,15 +73,6 @@ record Quorum(List<Member> members, boolean isCluster) {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean accepts(final TlsEndpoint listener) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(listener.host(), listener.port()), CONNECT_TIMEOUT_MS);
-            return true;
-        } catch (final IOException down) {
-            return false;
-        }
-    }
-
     /** The same members, all of them running. */
     Quorum allUp() {
         return new Quorum(
@@ -123,7 +97,8 @@ record Quorum(List<Member> members, boolean isCluster) {
     /** What is not known about the members. */
     Optional<String> doubt() {
         if (isCluster && members.isEmpty()) {
-            return Optional.of("the locations of Stowage's members are unknown; list all of them in --connect");
+            return Optional.of(
+                    "the locations of Stowage's members are unknown; check yourself that a majority stays up");
         }
         final List<String> unmatched = names(each -> each.nodes().isEmpty());
         return unmatched.isEmpty()

@@ -1,0 +1,141 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.engine.Limits;
+import io.stowage.server.LimitsFile;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.log.LeaderSnapshot;
+import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.health.MemberCensus;
+import io.stowage.server.journal.JournalException;
+import io.stowage.server.snapshot.OutgoingBackup;
+import io.stowage.server.snapshot.SnapshotException;
+import io.stowage.server.snapshot.SnapshotFile;
+import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Answers the {@link ClusterRoute}s, which do for a TLS client what needs Aeron or the server's files. Blocks, so it is not for the listener's thread. */
+final class ClusterRequests implements AutoCloseable {
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final DoorHost host;
+    private final HttpsLimits limits;
+    private final String configuration;
+    private final OutgoingBackup backup;
+
+    /** The configuration is the text of the server's settings, which a backup includes. */
+    ClusterRequests(final DoorHost host, final HttpsLimits limits, final String configuration) {
+        this.host = host;
+        this.limits = limits;
+        this.configuration = configuration;
+        this.backup = new OutgoingBackup(host.context().directory());
+    }
+
+    Answer answer(final ClusterRoute route, final List<Role> roles, final RequestHead head, final Share.Place place) {
+        try {
+            if (roles.stream().noneMatch(route::isAllowed)) {
+                throw new Refused(
+                        HttpResponseStatus.FORBIDDEN,
+                        ResultCode.NOT_AUTHORISED,
+                        "the role " + roles.getFirst() + " may not send this request; use an operator's credentials");
+            }
+            return switch (route) {
+                case MEMBERS -> members();
+                case SNAPSHOT -> snapshot();
+                case MAKE_BACKUP -> makeBackup();
+                case READ_BACKUP -> readBackup(head, place);
+            };
+        } catch (final Refused refused) {
+            return refused.answer();
+        } catch (final StowageException ownSessionFailed) {
+            return Refused.busy(String.valueOf(ownSessionFailed.getMessage())).answer();
+        } catch (final ServerException | SnapshotException | JournalException failed) {
+            return conflict(String.valueOf(failed.getMessage())).answer();
+        }
+    }
+
+    private Answer members() {
+        final MemberCensus census = host.context() instanceof ClusterMemberContext member
+                ? MemberCensus.take(
+                        host.newSession(Role.OPERATOR),
+                        member.members(),
+                        MemberListFile.read(member.directory()).hosts())
+                : MemberCensus.NONE;
+        final ObjectNode reply = ok();
+        final ArrayNode rows = reply.putArray("rows");
+        for (final MemberAnswer each : census.answers()) {
+            rows.addObject()
+                    .put("member", each.member())
+                    .put("endpoint", each.endpoint())
+                    .put("running", census.running().contains(each.member()))
+                    .put("leader", each.leader())
+                    .put("term", each.term());
+        }
+        return Answer.of(HttpResponseStatus.OK, reply);
+    }
+
+    private Answer snapshot() {
+        if (!(host.context() instanceof ClusterMemberContext)) {
+            throw conflict("this is a standalone server; run 'stowage snapshot' on its machine");
+        }
+        LeaderSnapshot.take(host.context().directory());
+        return Answer.of(HttpResponseStatus.OK, ok());
+    }
+
+    private Answer makeBackup() {
+        if (host.context() instanceof ClusterMemberContext member && !member.isJournalOn()) {
+            throw conflict("a backup over TLS is made from the leader's journal, and cluster.journal is false there;"
+                    + " run 'stowage cluster backup' on a member instead");
+        }
+        final long position;
+        try (BlockingOperator operator = BlockingOperator.connect(
+                host.newSession(Role.OPERATOR), limits.timeout().toNanos())) {
+            position = operator.status().position();
+        }
+        final Limits written = LimitsFile.read(host.context().directory());
+        final Limits used = written == null ? host.context().config().limits() : written;
+        final SnapshotFile made = backup.make(used, position);
+        final ObjectNode reply =
+                ok().put("position", made.position()).put("bytes", made.bytes()).put("configuration", configuration);
+        final ObjectNode sizes = reply.putObject("limits");
+        final HostConfig values = new HostConfig().limits(used);
+        Key.ofSection("limits").forEach(key -> sizes.put(key.path(), values.number(key)));
+        return Answer.of(HttpResponseStatus.OK, reply);
+    }
+
+    private Answer readBackup(final RequestHead head, final Share.Place place) {
+        final long position = head.number("position");
+        final long offset = head.number("offset");
+        place.hold(PIECE_BYTES);
+        final byte[] piece = backup.read(position, offset, PIECE_BYTES);
+        if (piece == null) {
+            throw conflict("this server has no byte " + offset + " of a backup at position " + position
+                    + "; another backup or a failover may have replaced it, so start again");
+        }
+        return Answer.ofBytes(piece);
+    }
+
+    private static ObjectNode ok() {
+        return JsonNodeFactory.instance.objectNode().put("result", ResultCode.OK.name());
+    }
+
+    private static Refused conflict(final String why) {
+        return new Refused(HttpResponseStatus.CONFLICT, ResultCode.CONFLICT, why);
+    }
+
+    @Override
+    public void close() {
+        backup.close();
+    }
+}

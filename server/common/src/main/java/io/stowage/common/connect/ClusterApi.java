@@ -1,0 +1,217 @@
+package io.stowage.common.connect;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.health.MemberCensus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The client of the HTTPS routes below {@code /v1/cluster/}, by which a server does for a TLS client what would need Aeron or its files. */
+public final class ClusterApi {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String CLUSTER = "cluster/";
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
+    private static final int TEMPORARY_REDIRECT = 307;
+
+    /** For the leader to replay its journal, or to finish a snapshot. */
+    private static final Duration WORK_TIMEOUT = Duration.ofMinutes(10);
+
+    private final List<TlsEndpoint> endpoints;
+    private final SSLSocketFactory sockets;
+    private final ClientSecrets secrets;
+    private final Duration timeout;
+    private @Nullable TlsEndpoint leader;
+
+    private record Response(int status, byte[] body) {
+        JsonNode json() {
+            try {
+                return JSON.readTree(body);
+            } catch (final JacksonException notJson) {
+                return JSON.createObjectNode().put("message", "HTTP status " + status + ", and no JSON");
+            }
+        }
+
+        String message() {
+            final String message = json().path("message").asString("HTTP status " + status);
+            // Version 0.3 reads these paths as unknown queries.
+            return status == HttpURLConnection.HTTP_BAD_METHOD || message.contains("clustermembers")
+                    ? "this server is older than version 0.4, and cannot do this over TLS; run the command on a member"
+                    : message;
+        }
+    }
+
+    ClusterApi(
+            final List<TlsEndpoint> endpoints,
+            final TlsFiles files,
+            final ClientSecrets secrets,
+            final long timeoutNs) {
+        this.endpoints = endpoints;
+        this.sockets = files.read().getSocketFactory();
+        this.secrets = secrets;
+        this.timeout = Duration.ofNanos(timeoutNs);
+    }
+
+    /**
+     * Asks every listed server which members it reaches. The first answer that includes a leader counts, else the one with the most running members.
+     *
+     * @throws NoAnswerException if none tells.
+     */
+    MemberCensus census() {
+        final List<CompletableFuture<MemberCensus>> asked = endpoints.stream()
+                .map(endpoint -> CompletableFuture.supplyAsync(() -> censusAt(endpoint), Thread::startVirtualThread))
+                .toList();
+        final CompletableFuture<MemberCensus> led = new CompletableFuture<>();
+        final CompletableFuture<?>[] seen = asked.stream()
+                .map(each -> each.handle((census, _) -> census != null && census.hasLeader() && led.complete(census)))
+                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.anyOf(led, CompletableFuture.allOf(seen)).join();
+        if (led.isDone()) {
+            return led.resultNow();
+        }
+        return asked.stream()
+                .filter(each -> !each.isCompletedExceptionally())
+                .map(CompletableFuture::resultNow)
+                .max((one, other) -> one.running().size() - other.running().size())
+                .orElseThrow(() -> new NoAnswerException("no member answers over TLS. "
+                        + asked.stream()
+                                .map(each -> each.exceptionNow().getMessage())
+                                .collect(Collectors.joining(". "))));
+    }
+
+    /** Makes all members take a snapshot, and waits until the leader has it. */
+    public void snapshot() {
+        atLeader("POST", "snapshot", null);
+    }
+
+    /** Has the leader write a backup, and returns its description. */
+    public JsonNode makeBackup() {
+        return atLeader("POST", "backup", null).json();
+    }
+
+    /** Downloads the next piece of the backup that was just made. */
+    public byte[] readBackup(final long position, final long offset) {
+        return atLeader("GET", "backup", "position=" + position + "&offset=" + offset)
+                .body();
+    }
+
+    private MemberCensus censusAt(final TlsEndpoint endpoint) {
+        final Response response;
+        try {
+            response = send(endpoint, "GET", CLUSTER + "members", null, timeout.plusNanos(MemberCensus.TIMEOUT_NS));
+        } catch (final IOException e) {
+            throw new ToolException(endpoint + ": " + e.getMessage(), e);
+        }
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new ToolException(endpoint + ": " + response.message());
+        }
+        final List<JsonNode> rows = response.json().path("rows").valueStream().toList();
+        return new MemberCensus(
+                rows.stream()
+                        .map(row -> new MemberAnswer(
+                                row.path("member").asInt(),
+                                row.path("endpoint").asString(),
+                                row.path("leader").asInt(),
+                                row.path("term").asLong()))
+                        .toList(),
+                rows.stream()
+                        .filter(row -> row.path("running").asBoolean())
+                        .map(row -> row.path("member").asInt())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Tries the listed servers in turn, and follows no redirect: credentials go only where the caller said. */
+    private Response atLeader(final String method, final String route, final @Nullable String query) {
+        final List<String> failures = new ArrayList<>();
+        for (final TlsEndpoint endpoint :
+                Optional.ofNullable(leader).map(List::of).orElse(endpoints)) {
+            try {
+                // A stalled member accepts connections. A short query finds that out before the long wait begins.
+                final Response probe = leader == null ? send(endpoint, "GET", "status", null, timeout) : null;
+                final Response response = probe == null || probe.status() == HttpURLConnection.HTTP_OK
+                        ? send(endpoint, method, CLUSTER + route, query, WORK_TIMEOUT)
+                        : probe;
+                if (response.status() == HttpURLConnection.HTTP_OK) {
+                    leader = endpoint;
+                    return response;
+                }
+                if (response.status() == TEMPORARY_REDIRECT) {
+                    failures.add(endpoint + ": it is a follower of "
+                            + response.json().path("leader").asString(""));
+                } else if (response.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+                    failures.add(endpoint + ": " + response.message());
+                } else {
+                    throw new ToolException(endpoint + ": " + response.message());
+                }
+            } catch (final IOException e) {
+                failures.add(endpoint + ": " + e.getMessage());
+            }
+        }
+        throw new NoAnswerException("no leader was reached over TLS. " + String.join(". ", failures));
+    }
+
+    private Response send(
+            final TlsEndpoint endpoint,
+            final String method,
+            final String route,
+            final @Nullable String query,
+            final Duration patience)
+            throws IOException {
+        final HttpsURLConnection connection = open(endpoint, route, query);
+        try {
+            connection.setSSLSocketFactory(sockets);
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestMethod(method);
+            connection.setConnectTimeout(millis(timeout));
+
+            connection.setReadTimeout(millis(patience));
+            final byte[] secret = secrets.of(Role.OPERATOR);
+            if (secret.length > 0) {
+                connection.setRequestProperty(
+                        "Authorization", "Bearer " + HexFormat.of().formatHex(secret));
+            }
+            final int status = connection.getResponseCode();
+            try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
+                    ? connection.getInputStream()
+                    : connection.getErrorStream()) {
+                return new Response(status, body == null ? new byte[0] : body.readNBytes(MAX_RESPONSE_BYTES));
+            }
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private static HttpsURLConnection open(final TlsEndpoint endpoint, final String route, final @Nullable String query)
+            throws IOException {
+        try {
+            return (HttpsURLConnection) new URI("https", endpoint.toString(), "/v1/" + route, query, null)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY);
+        } catch (final URISyntaxException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static int millis(final Duration duration) {
+        return (int) Math.max(1, duration.toMillis());
+    }
+}

@@ -1,0 +1,65 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.cluster.ClusterTool;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.stowage.server.ServerException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+
+/** Makes all members take a snapshot, given the data directory of the leader, which runs on this machine. */
+public final class LeaderSnapshot {
+    private static final long PATIENCE_S = 60;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** What Aeron's tool says of a snapshot that has begun, and of one that was only asked for. */
+    private static final Pattern UNDER_WAY = Pattern.compile("consensus module is SNAPSHOT|Failed to apply SNAPSHOT");
+
+    private LeaderSnapshot() {}
+
+    /** A snapshot that is under way may lack what was done just before this command: another one follows it. */
+    public static void take(final Path member) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        while (!tryToTake(member)) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new ServerException("another snapshot is still in progress after " + PATIENCE_S
+                        + " s; check the log of the member in " + member + ", and try again");
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    /** False where another one is under way. */
+    private static boolean tryToTake(final Path member) {
+        final long before = newest(member);
+        final ByteArrayOutputStream words = new ByteArrayOutputStream();
+        if (!ClusterTool.snapshot(
+                member.resolve("cluster").toFile(), new PrintStream(words, true, StandardCharsets.UTF_8))) {
+            final String why = words.toString(StandardCharsets.UTF_8).strip().replace('\n', ' ');
+            if (UNDER_WAY.matcher(why).find()) {
+                return false;
+            }
+            throw new ServerException("the snapshot was not made: " + why);
+        }
+        // The toggle that Aeron's tool waits for falls back after a snapshot that failed too.
+        if (newest(member) <= before) {
+            throw new ServerException("the leader could not save its state; check the log of the member in " + member
+                    + " and its free disk space, then try again");
+        }
+        return true;
+    }
+
+    /** Position of the leader's newest snapshot; -1: none. */
+    private static long newest(final Path member) {
+        try (RecordingLog recordings =
+                new RecordingLog(member.resolve("cluster").toFile(), false)) {
+            final RecordingLog.Entry entry = recordings.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
+            return entry == null ? -1 : entry.logPosition;
+        }
+    }
+}

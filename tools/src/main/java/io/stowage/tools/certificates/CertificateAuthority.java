@@ -1,0 +1,260 @@
+package io.stowage.tools.certificates;
+
+import io.stowage.common.text.ToolException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Date;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Signs server and client certificates: a CA of the cluster's own, or an existing one whose key is at hand. */
+public final class CertificateAuthority {
+    /** Validity of a certificate unless another is asked for. */
+    public static final int DEFAULT_DAYS = 730;
+
+    /** The CA certificate, in the CA's directory and in that of each server and client. */
+    public static final String CERTIFICATE = "ca.crt";
+
+    static final String DIRECTORY = "ca";
+
+    private static final String KEY = "ca.key";
+    private static final Duration OWN_VALIDITY = Duration.ofDays(20 * 365);
+
+    /** A machine whose clock is behind accepts a new certificate too. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+    private static final int SERIAL_BITS = 127;
+
+    private final List<X509Certificate> chain;
+    private final PrivateKey key;
+
+    private CertificateAuthority(final List<X509Certificate> chain, final PrivateKey key) {
+        this.chain = chain;
+        this.key = key;
+    }
+
+    /** Creates a new CA in memory. */
+    public static CertificateAuthority create(final UUID cluster) {
+        final KeyPair pair = newKey();
+        final X500Principal name = new X500Principal("CN=Stowage CA " + cluster);
+        try {
+            final X509v3CertificateBuilder builder = builder(
+                            name, name, pair.getPublic(), Instant.now().plus(OWN_VALIDITY))
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            return new CertificateAuthority(List.of(sign(builder, pair.getPrivate())), pair.getPrivate());
+        } catch (final IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new ToolException("the CA cannot be created: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Reads an existing CA.
+     *
+     * @param certificate the signing CA's certificate, optionally followed by those of its issuers.
+     * @throws ToolException if it cannot sign certificates.
+     */
+    public static CertificateAuthority read(final Path certificate, final Path key) {
+        final PrivateKey read = PemFiles.key(key, certificate);
+        final List<X509Certificate> chain = PemFiles.certificates(certificate);
+        if (chain.getFirst().getBasicConstraints() < 0) {
+            throw new ToolException("the first certificate in " + certificate + " is not a CA certificate");
+        }
+        if (PemFiles.expiry(chain.getFirst()).isBefore(Instant.now())) {
+            throw new ToolException("the CA certificate in " + certificate + " expired at "
+                    + PemFiles.expiry(chain.getFirst()) + "; rotate the CA as docs/operating/tls.md describes");
+        }
+        return new CertificateAuthority(chain, read);
+    }
+
+    /** Reads the CA that {@link #save} wrote below a directory; null if its key is not there. */
+    public static @Nullable CertificateAuthority in(final Path root) {
+        return Files.exists(keyIn(root)) ? read(root.resolve(DIRECTORY).resolve(CERTIFICATE), keyIn(root)) : null;
+    }
+
+    /** Where {@link #save} writes the private key. */
+    public static Path keyIn(final Path root) {
+        return root.resolve(DIRECTORY).resolve(KEY);
+    }
+
+    void save(final Path root) {
+        PemFiles.writeCertificates(root.resolve(DIRECTORY).resolve(CERTIFICATE), chain);
+        PemFiles.writeKey(keyIn(root), key);
+    }
+
+    List<X509Certificate> chain() {
+        return chain;
+    }
+
+    /** Writes a new key, and a server certificate for host names and addresses. */
+    void issueToServer(final Path certificate, final Path keyFile, final Collection<String> names, final int days) {
+        final GeneralName[] alternatives = names.stream()
+                .map(name ->
+                        new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .toArray(GeneralName[]::new);
+        issue(
+                certificate,
+                keyFile,
+                "CN=Stowage server",
+                days,
+                builder -> builder.addExtension(
+                                Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+                        .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives)));
+    }
+
+    /** Writes a new key, and a client certificate that grants a role. */
+    void issueToClient(final Path certificate, final Path keyFile, final String role, final int days) {
+        issue(
+                certificate,
+                keyFile,
+                "CN=Stowage " + role + ",OU=" + role,
+                days,
+                builder -> builder.addExtension(
+                        Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth)));
+    }
+
+    boolean hasIssued(final X509Certificate certificate) {
+        try {
+            certificate.verify(chain.getFirst().getPublicKey());
+            return true;
+        } catch (final GeneralSecurityException signedByAnother) {
+            return false;
+        }
+    }
+
+    /**
+     * Replaces a certificate with one for the same key, subject and names. Since the key stays, a reader never sees a pair that does not match.
+     *
+     * @return the new expiry.
+     */
+    Instant renew(final Path file, final int days) {
+        final X509Certificate old = PemFiles.certificates(file).getFirst();
+        return write(file, old.getSubjectX500Principal(), old.getPublicKey(), days, builder -> {
+            final JcaX509CertificateHolder holder = new JcaX509CertificateHolder(old);
+            for (final Extension each : Stream.of(Extension.extendedKeyUsage, Extension.subjectAlternativeName)
+                    .map(holder::getExtension)
+                    .toList()) {
+                if (each != null) {
+                    builder.addExtension(each);
+                }
+            }
+        });
+    }
+
+    /** Adds the extensions that tell a server certificate from a client certificate. */
+    private interface Purpose {
+        void addTo(X509v3CertificateBuilder builder) throws IOException, GeneralSecurityException;
+    }
+
+    private void issue(
+            final Path certificate, final Path keyFile, final String subject, final int days, final Purpose purpose) {
+        final KeyPair pair = newKey();
+        PemFiles.writeKey(keyFile, pair.getPrivate());
+        write(certificate, new X500Principal(subject), pair.getPublic(), days, purpose);
+    }
+
+    private Instant write(
+            final Path file,
+            final X500Principal subject,
+            final PublicKey certified,
+            final int days,
+            final Purpose purpose) {
+        final X509Certificate own = chain.getFirst();
+        final Instant wanted = Instant.now().plus(Duration.ofDays(days));
+        final Instant end = wanted.isBefore(PemFiles.expiry(own)) ? wanted : PemFiles.expiry(own);
+        try {
+            final X509v3CertificateBuilder builder = builder(own.getSubjectX500Principal(), subject, certified, end)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            final SubjectKeyIdentifier ownId =
+                    SubjectKeyIdentifier.fromExtensions(new JcaX509CertificateHolder(own).getExtensions());
+            if (ownId != null) {
+                builder.addExtension(
+                        Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(ownId.getKeyIdentifier()));
+            }
+            purpose.addTo(builder);
+            final List<X509Certificate> presented = new ArrayList<>(List.of(sign(builder, key)));
+            chain.stream()
+                    .filter(each -> !each.getSubjectX500Principal().equals(each.getIssuerX500Principal()))
+                    .forEach(presented::add);
+            PemFiles.writeCertificates(file, presented);
+            return PemFiles.expiry(presented.getFirst());
+        } catch (final IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new ToolException("the certificate " + file + " cannot be signed: " + e.getMessage(), e);
+        }
+    }
+
+    private static X509v3CertificateBuilder builder(
+            final X500Principal issuer, final X500Principal subject, final PublicKey certified, final Instant end)
+            throws IOException, GeneralSecurityException {
+        return new JcaX509v3CertificateBuilder(
+                        issuer,
+                        new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(0),
+                        Date.from(Instant.now().minus(CLOCK_SKEW)),
+                        Date.from(end),
+                        subject,
+                        certified)
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(certified));
+    }
+
+    private static X509Certificate sign(final X509v3CertificateBuilder builder, final PrivateKey key)
+            throws GeneralSecurityException, OperatorCreationException {
+        final String algorithm = switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            case "EdDSA", "Ed25519" -> "Ed25519";
+            default ->
+                throw new ToolException("the CA's key is of type " + key.getAlgorithm()
+                        + "; only RSA, EC and Ed25519 keys can sign here");
+        };
+        return new JcaX509CertificateConverter()
+                .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(key)));
+    }
+
+    private static KeyPair newKey() {
+        try {
+            final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            return generator.generateKeyPair();
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK supports P-256", e);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.stowage.tools.certificates;
+
+import io.stowage.common.config.Settings;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.OwnerOnly;
+import io.stowage.server.config.Key;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
+import io.stowage.tools.settings.ConfigurationFile;
+import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.MachineSecrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+
+/**
+ * The files that a machine of one role needs to connect over TLS. It can be used as {@code --dir}.
+ *
+ * @param root the directory that holds those of the servers and the CA too.
+ */
+public record ClientDirectory(Path root, MachineSecrets role) {
+    static final String CERTIFICATE = "client.crt";
+    static final String KEY = "client.key";
+
+    /** The directory that holds those of all roles. */
+    public static Path parent(final Path root) {
+        return root.resolve("clients");
+    }
+
+    /** Where it is, whether it exists or not. */
+    public Path path() {
+        return parent(root).resolve(role.machine());
+    }
+
+    void write(final Map<Key, String> settings, final Secrets secrets) {
+        try {
+            OwnerOnly.createFolder(path());
+            DurableFiles.write(
+                    path().resolve(Settings.FILE), ConfigurationFile.text(settings), StandardOpenOption.CREATE_NEW);
+        } catch (final IOException e) {
+            throw new ToolException(path() + " cannot be written: " + e.getMessage(), e);
+        }
+        SecretsFile.write(path().resolve(DataDirectory.SECRETS), role.of(secrets));
+    }
+}

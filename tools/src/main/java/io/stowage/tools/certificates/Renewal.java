@@ -1,0 +1,56 @@
+package io.stowage.tools.certificates;
+
+import io.stowage.common.text.ToolException;
+import io.stowage.server.config.Key;
+import io.stowage.tools.settings.MachineSecrets;
+import io.stowage.tools.settings.MemberFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The renewal of the server and client certificates in and below a directory.
+ *
+ * @param renewed the new expiry of each replaced file.
+ * @param foreign certificates of another CA, which were left unchanged.
+ */
+public record Renewal(Map<Path, Instant> renewed, List<Path> foreign) {
+    /**
+     * Renews all that a CA has issued.
+     *
+     * @param given null: the CA below the directory.
+     */
+    public static Renewal run(final Path root, final @Nullable CertificateAuthority given, final int days) {
+        final CertificateAuthority authority = given == null ? CertificateAuthority.in(root) : given;
+        if (authority == null) {
+            throw new ToolException("there is no file " + CertificateAuthority.keyIn(root)
+                    + "; use the --dir that 'stowage init --tls' wrote, or name the CA with --ca-cert and --ca-key");
+        }
+        final List<Path> found = Stream.concat(
+                        Stream.concat(Stream.of(root), MemberFiles.find(root).stream())
+                                .map(server -> server.resolve(Key.TLS_CERTIFICATE.defaultText())),
+                        Stream.concat(
+                                        Stream.of(root),
+                                        Stream.of(MachineSecrets.values())
+                                                .map(role -> new ClientDirectory(root, role).path()))
+                                .map(client -> client.resolve(ClientDirectory.CERTIFICATE)))
+                .distinct()
+                .filter(Files::exists)
+                .toList();
+        final List<Path> own = found.stream()
+                .filter(file -> authority.hasIssued(PemFiles.certificates(file).getFirst()))
+                .toList();
+        if (own.isEmpty()) {
+            throw new ToolException(root + " holds no certificate of this CA; nothing was changed");
+        }
+        final Map<Path, Instant> renewed = new LinkedHashMap<>();
+        own.forEach(file -> renewed.put(file, authority.renew(file, days)));
+        return new Renewal(
+                renewed, found.stream().filter(file -> !own.contains(file)).toList());
+    }
+}

@@ -1,0 +1,183 @@
+package io.stowage.tools.certificates;
+
+import io.stowage.codecs.wire.HostPort;
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.session.ResponseChannel;
+import io.stowage.server.session.Secrets;
+import io.stowage.tools.settings.MachineSecrets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bouncycastle.util.IPAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TLS settings and files of new servers and their clients.
+ *
+ * <p>Client certificates are issued only by a CA of the cluster's own. With an existing CA clients use their secrets, because every certificate of a trusted
+ * CA with a matching OU would grant a role.
+ */
+public final class TlsSetup {
+    private static final String LOCALHOST = "localhost";
+    private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*");
+
+    private final @Nullable CertificateAuthority signer;
+    private final List<X509Certificate> trusted;
+    private final boolean isOwn;
+    private final List<TlsEndpoint> endpoints;
+    private final List<String> otherNames;
+    private final int days;
+
+    private TlsSetup(
+            final @Nullable CertificateAuthority signer,
+            final List<X509Certificate> trusted,
+            final boolean isOwn,
+            final List<TlsEndpoint> endpoints,
+            final List<String> otherNames,
+            final int days) {
+        this.signer = signer;
+        this.trusted = trusted;
+        this.isOwn = isOwn;
+        this.endpoints = endpoints;
+        this.otherNames = otherNames;
+        this.days = days;
+    }
+
+    /**
+     * Checks the input, and writes nothing.
+     *
+     * @param endpoints     where clients reach each server.
+     * @param otherNames    that every server certificate includes too.
+     * @param caCertificate of an existing CA; null: a CA is created.
+     * @param caKey         of the existing CA; null: the operator supplies the server certificates.
+     */
+    public static TlsSetup of(
+            final UUID cluster,
+            final List<TlsEndpoint> endpoints,
+            final List<String> otherNames,
+            final @Nullable Path caCertificate,
+            final @Nullable Path caKey,
+            final int days) {
+        endpoints.forEach(endpoint -> name(endpoint.host()));
+        final List<String> names = otherNames.stream().map(TlsSetup::name).toList();
+        if (caCertificate == null) {
+            final CertificateAuthority own = CertificateAuthority.create(cluster);
+            return new TlsSetup(own, own.chain(), true, endpoints, names, days);
+        }
+        return new TlsSetup(
+                caKey == null ? null : CertificateAuthority.read(caCertificate, caKey),
+                PemFiles.certificates(caCertificate),
+                false,
+                endpoints,
+                names,
+                days);
+    }
+
+    /** The TLS port of each member is one below its base port, as 5709 is below 5710: followers rely on a common offset when they redirect. */
+    public static TlsEndpoint endpointOf(final MemberEndpoints.Member member) {
+        if (member.port() == 1) {
+            throw new ToolException("member " + member.id() + " has port 1, which leaves no TLS port below it");
+        }
+        return TlsEndpoint.parse(
+                member.host() + ':' + (member.port() + Protocol.DEFAULT_TLS_PORT - MemberEndpoints.DEFAULT_PORT));
+    }
+
+    /** The value of {@code client.connect} for these listeners. */
+    public static String connect(final List<TlsEndpoint> endpoints) {
+        return endpoints.stream().map(TlsEndpoint::toString).collect(Collectors.joining(",", "tls:", ""));
+    }
+
+    /** The settings of one server. Commands and an agent that use its directory connect over TLS too. */
+    public Map<Key, String> settings(final TlsEndpoint endpoint) {
+        final Map<Key, String> values = new EnumMap<>(Key.class);
+        values.put(
+                Key.TLS_ENDPOINT,
+                new HostPort(ResponseChannel.isLoopback(endpoint.host()) ? endpoint.host() : "0.0.0.0", endpoint.port())
+                        .toString());
+        values.put(Key.CLIENT_CONNECT, connect(endpoints));
+        if (isOwn) {
+            values.put(Key.TLS_CLIENT_CA, CertificateAuthority.CERTIFICATE);
+        }
+        return values;
+    }
+
+    /** Writes the CA certificate, and the server's key and certificate if they can be signed here. */
+    public void writeServer(final Path directory, final TlsEndpoint endpoint) {
+        PemFiles.writeCertificates(directory.resolve(CertificateAuthority.CERTIFICATE), trusted);
+        if (signer != null) {
+            signer.issueToServer(
+                    directory.resolve(Key.TLS_CERTIFICATE.defaultText()),
+                    directory.resolve(Key.TLS_KEY.defaultText()),
+                    names(endpoint.host(), otherNames),
+                    days);
+        }
+    }
+
+    /** Writes a directory for each client role, and the CA if it is the cluster's own. */
+    public void writeShared(final Path root, final Secrets secrets) {
+        for (final MachineSecrets role : MachineSecrets.values()) {
+            final ClientDirectory client = new ClientDirectory(root, role);
+            final Map<Key, String> values = new EnumMap<>(Map.of(Key.CLIENT_CONNECT, connect(endpoints)));
+            if (isOwn && signer != null) {
+                values.put(Key.CLIENT_TLS_CERTIFICATE, ClientDirectory.CERTIFICATE);
+                values.put(Key.CLIENT_TLS_KEY, ClientDirectory.KEY);
+                signer.issueToClient(
+                        client.path().resolve(ClientDirectory.CERTIFICATE),
+                        client.path().resolve(ClientDirectory.KEY),
+                        role.machine(),
+                        days);
+            }
+            PemFiles.writeCertificates(client.path().resolve(CertificateAuthority.CERTIFICATE), trusted);
+            client.write(values, secrets);
+        }
+        if (isOwn && signer != null) {
+            signer.save(root);
+        }
+    }
+
+    /** What may be written directly in a directory, to check beforehand that nothing is replaced. */
+    public static List<Path> targets(final Path root, final boolean isOfServer) {
+        final List<Path> targets =
+                new ArrayList<>(List.of(root.resolve(CertificateAuthority.DIRECTORY), ClientDirectory.parent(root)));
+        if (isOfServer) {
+            Stream.of(CertificateAuthority.CERTIFICATE, Key.TLS_CERTIFICATE.defaultText(), Key.TLS_KEY.defaultText())
+                    .forEach(name -> targets.add(root.resolve(name)));
+        }
+        return targets;
+    }
+
+    /** Whether the CA was created for this cluster. */
+    public boolean isOwn() {
+        return isOwn;
+    }
+
+    static Set<String> names(final String host, final List<String> others) {
+        final Set<String> names = new LinkedHashSet<>(List.of(name(host)));
+        names.addAll(others);
+        names.add(LOCALHOST);
+        return names;
+    }
+
+    /** A host as a certificate names it. */
+    static String name(final String host) {
+        final String bare = host.strip().replaceAll("^\\[|(%[^]]*)?]?$", "");
+        if (!IPAddress.isValid(bare) && !HOST_NAME.matcher(bare).matches()) {
+            throw new ToolException("'" + host
+                    + "' cannot be named in a certificate; write an ASCII host name or an IP address, without a port");
+        }
+        return bare;
+    }
+}

@@ -1,0 +1,146 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.codecs.wire.HostPort;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.Target;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.tools.certificates.TlsSetup;
+import io.stowage.tools.settings.AdminEndpoint;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of an old server or member, translated for the new ones. A server that stays at its place keeps all of it. Any other loses what
+ * describes the old machine, and gets listeners at its own address.
+ *
+ * @param old     the settings that the state was written with.
+ * @param members of the new cluster; null: a standalone server.
+ */
+record AdoptedConfiguration(
+        Settings old, boolean wasCluster, @Nullable MemberEndpoints members) {
+    /** Written for each new directory, whatever they were. */
+    private static final Set<Key> IDENTITY =
+            EnumSet.of(Key.SERVER_CLUSTER_ID, Key.SERVER_SECRETS_FILE, Key.CLUSTER_MEMBERS, Key.CLUSTER_MEMBER);
+
+    private static final Set<Key> OF_THE_PLACE = EnumSet.of(
+            Key.SERVER_ENDPOINT,
+            Key.SERVER_DATAGRAM_PORT,
+            Key.MEDIA_AERON_DIRECTORY,
+            Key.MEDIA_EMBEDDED_DRIVER,
+            Key.CLUSTER_NODE);
+
+    /** For a standalone server. */
+    Map<Key, String> ofServer() {
+        return wasCluster ? moved("localhost", false, 0) : unmoved();
+    }
+
+    /** For one of the members. */
+    Map<Key, String> of(final MemberEndpoints all, final MemberEndpoints.Member member) {
+        if (member.equals(oldMember())) {
+            return withConnect(unmoved());
+        }
+        final boolean isHostShared = all.without(member.id()).members().stream()
+                .anyMatch(other -> other.host().equalsIgnoreCase(member.host()));
+        final Map<Key, String> values = moved(member.host(), isHostShared, portShift(all, member));
+        // Agents that read this file must not all register as the old machine.
+        values.remove(Key.AGENT_DATA_IP);
+        values.remove(Key.AGENT_NODE_NAME);
+        return values;
+    }
+
+    /** The value of {@code client.connect} that reaches the new servers over TLS; empty if it does not change, or TLS is off. */
+    String tlsConnect() {
+        if (isSameSet() || old.string(Key.TLS_ENDPOINT).isBlank()) {
+            return "";
+        }
+        final int port = TlsEndpoint.parse(old.string(Key.TLS_ENDPOINT)).port();
+        final MemberEndpoints all = members;
+        return TlsSetup.connect(
+                all == null
+                        ? List.of(new TlsEndpoint(oldHost(), port))
+                        : all.members().stream()
+                                .map(member -> TlsEndpoint.parse(member.host() + ':' + (port + portShift(all, member))))
+                                .toList());
+    }
+
+    /** The old settings that at least one of the new directories lacks. */
+    List<String> notCopiedTo(final List<Path> directories) {
+        final List<Settings> written = directories.stream()
+                .map(directory -> Settings.ofFile(directory.resolve(Settings.FILE)))
+                .toList();
+        return unmoved().keySet().stream()
+                .filter(key -> written.stream().anyMatch(each -> !each.isTold(key)))
+                .map(Key::path)
+                .toList();
+    }
+
+    private Map<Key, String> unmoved() {
+        final Map<Key, String> values = old.told();
+        values.keySet().removeAll(IDENTITY);
+        return values;
+    }
+
+    private Map<Key, String> moved(final String host, final boolean isHostShared, final int portShift) {
+        final Map<Key, String> values = unmoved();
+        values.keySet().removeAll(OF_THE_PLACE);
+        values.computeIfPresent(Key.ADMIN_ENDPOINT, (_, _) -> AdminEndpoint.movedTo(old, host, isHostShared));
+        values.computeIfPresent(Key.TLS_ENDPOINT, (_, told) -> told.isBlank() ? told : tlsAt(told, host, portShift));
+        return withConnect(values);
+    }
+
+    private Map<Key, String> withConnect(final Map<Key, String> values) {
+        if (!isSameSet()) {
+            values.computeIfPresent(
+                    Key.CLIENT_CONNECT,
+                    (_, told) -> Target.isTls(told) && !tlsConnect().isEmpty() ? tlsConnect() : null);
+        }
+        return values;
+    }
+
+    private String tlsAt(final String told, final String host, final int portShift) {
+        final TlsEndpoint listener = TlsEndpoint.parse(told);
+        final int port = listener.port() == 0 ? 0 : listener.port() + portShift;
+        if (port < 0 || port > HostPort.MAX_PORT) {
+            throw old.bad(
+                    Key.TLS_ENDPOINT,
+                    "it would be port " + port + " on " + host + "; choose another with -D tls.endpoint=HOST:PORT");
+        }
+        return AdminEndpoint.movedHost(listener.host(), host) + ':' + port;
+    }
+
+    /** Redirects need the same offset between TLS port and base port on all members. The old member, or else the first, keeps its TLS port. */
+    private int portShift(final MemberEndpoints all, final MemberEndpoints.Member member) {
+        final MemberEndpoints.Member was = oldMember();
+        final int anchor = was == null ? 0 : Math.max(0, all.indexOf(was.id()));
+        return member.port() - all.members().get(anchor).port();
+    }
+
+    private boolean isSameSet() {
+        final String list = old.string(Key.CLUSTER_MEMBERS);
+        return members == null
+                ? !wasCluster
+                : !list.isEmpty() && MemberEndpoints.parse(list).equals(members);
+    }
+
+    private String oldHost() {
+        final MemberEndpoints.Member was = oldMember();
+        return was == null ? "localhost" : TlsEndpoint.parse(was.ingress()).host();
+    }
+
+    /** The member whose configuration this is; null for a standalone server, or if it does not say. */
+    private MemberEndpoints.@Nullable Member oldMember() {
+        final String list = old.string(Key.CLUSTER_MEMBERS);
+        return list.isEmpty()
+                ? null
+                : MemberEndpoints.parse(list).members().stream()
+                        .filter(each -> Integer.toString(each.id()).equals(old.string(Key.CLUSTER_MEMBER)))
+                        .findFirst()
+                        .orElse(null);
+    }
+}

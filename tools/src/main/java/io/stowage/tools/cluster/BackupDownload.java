@@ -1,0 +1,107 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ClusterApi;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
+import io.stowage.server.LimitsFile;
+import io.stowage.server.OwnerOnly;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import io.stowage.server.snapshot.SnapshotFile;
+import io.stowage.server.snapshot.SnapshotStore;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.agrona.IoUtil;
+import tools.jackson.databind.JsonNode;
+
+/** A backup over TLS: one snapshot, the limits and the configuration. An earlier one in the directory is replaced only after the new one was verified. */
+final class BackupDownload {
+    private static final String UNFINISHED = "downloading";
+
+    private BackupDownload() {}
+
+    static SnapshotFile run(final ClusterApi api, final Path folder) {
+        if (HostDirectory.hasClusterState(folder)
+                || (HostDirectory.hasServerState(folder) && !Backup.isSnapshotOnly(folder))) {
+            throw new ToolException(
+                    folder
+                            + " holds a data directory, or a backup that was not made over TLS; choose another directory with --to");
+        }
+        final JsonNode made = api.makeBackup();
+        final long position = made.path("position").asLong();
+        final long bytes = made.path("bytes").asLong();
+        final Path work = folder.resolve(UNFINISHED);
+        try {
+            IoUtil.delete(work.toFile(), true);
+            final Path downloaded = new SnapshotStore(work).file(position);
+            OwnerOnly.createFolder(downloaded.resolveSibling(""));
+            fetch(api, position, bytes, downloaded);
+            Backup.requireWholeSnapshot(work);
+            final String configuration = made.path("configuration").asString();
+            Backup.keepConfiguration(work, configuration);
+            requireSameCluster(folder, work);
+
+            final HostConfig limits = new HostConfig();
+            Key.ofSection("limits")
+                    .forEach(key ->
+                            limits.set(key, made.path("limits").path(key.path()).asInt()));
+            Backup.keepConfiguration(folder, configuration);
+            LimitsFile.keep(folder, limits.limits());
+            return new SnapshotFile(replace(folder, downloaded, position), position, bytes);
+        } catch (final IOException e) {
+            throw new ToolException(folder + " cannot be written: " + e.getMessage(), e);
+        } finally {
+            IoUtil.delete(work.toFile(), true);
+        }
+    }
+
+    private static void fetch(final ClusterApi api, final long position, final long bytes, final Path file)
+            throws IOException {
+        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+            long offset = 0;
+            while (offset < bytes) {
+                final byte[] piece = api.readBackup(position, offset);
+                if (piece.length == 0) {
+                    throw new ToolException(
+                            "the backup ended after " + offset + " of " + bytes + " bytes; run the command again");
+                }
+                out.write(piece);
+                offset += piece.length;
+            }
+            out.getFD().sync();
+        }
+    }
+
+    private static void requireSameCluster(final Path folder, final Path work) {
+        if (Backup.isSnapshotOnly(folder) && !clusterOf(folder).equals(clusterOf(work))) {
+            throw new ToolException(folder + " holds a backup of cluster " + clusterOf(folder) + ", not of "
+                    + clusterOf(work) + "; choose another directory with --to");
+        }
+    }
+
+    private static String clusterOf(final Path backup) {
+        return Settings.ofFile(backup.resolve(Backup.CONFIGURATION)).string(Key.SERVER_CLUSTER_ID);
+    }
+
+    /** Also removes snapshots of a higher position, which a restore of the cluster has made obsolete. */
+    private static Path replace(final Path folder, final Path downloaded, final long position) throws IOException {
+        final SnapshotStore store = new SnapshotStore(folder);
+        final Path target = store.file(position);
+        final Path snapshots = OwnerOnly.createFolder(target.resolveSibling(""));
+        Files.move(downloaded, target, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceFolder(snapshots);
+        DurableFiles.forceFolder(folder);
+        for (final SnapshotFile old : store.list()) {
+            if (old.position() != position) {
+                Files.delete(old.path());
+            }
+        }
+        DurableFiles.forceFolder(snapshots);
+        return target;
+    }
+}

@@ -1,0 +1,140 @@
+package io.stowage.tools.cluster;
+
+import io.stowage.client.ServerChannel;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.config.Key;
+import io.stowage.server.health.MemberCensus;
+import io.stowage.server.session.Secrets;
+import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.ConnectOptions;
+import io.stowage.tools.settings.MemberFiles;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command about the members themselves. It asks a leader on this machine directly, and other members over Aeron or TLS. It needs no session. */
+abstract class MembersCommand implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private ConnectOptions connect = new ConnectOptions();
+
+    ConnectOptions connect() {
+        return connect;
+    }
+
+    Terminal terminal() {
+        return Invocation.of(spec).terminal();
+    }
+
+    /** Data directories of the members on this machine; none if the command line names other servers. */
+    List<Path> here() {
+        return connect.isRemote()
+                ? List.of()
+                : MemberFiles.find(connect.directory().path());
+    }
+
+    /** A leader on this machine knows about all members. A follower does not notice dead ones, so then each member is asked. */
+    MembersView view(final List<Path> here) {
+        final MembersView own = MembersView.ask(here);
+        if (own != null && own.isByTheLeader()) {
+            return own;
+        }
+        final Set<Integer> joining = new HashSet<>(MembersView.joining(here));
+        final MemberCensus census;
+        if (own == null && joining.isEmpty() && connect.isTls()) {
+            census = overTls();
+        } else {
+            final String channel = own == null ? channel(here) : own.channel();
+            census = overAeron(channel, here);
+            if (own == null && joining.isEmpty() && census.running().isEmpty()) {
+                throw here.isEmpty()
+                        ? new ToolException(
+                                "no member answers at " + channel + "; start them, or check hosts, ports and firewalls")
+                        : silence(here);
+            }
+        }
+        joining.addAll(census.running());
+        return MembersView.of(census.answers(), joining);
+    }
+
+    static ToolException noLeader() {
+        return new ToolException(
+                "no member leads at the moment; a majority of the members has to run and reach each other");
+    }
+
+    private MemberCensus overTls() {
+        try (ServerConnection connection = connect.open()) {
+            final MemberCensus census = connection.census(Map.of());
+            if (census.answers().isEmpty()) {
+                throw new ToolException(connection.serverName() + " is a standalone server, which has no members");
+            }
+            return census;
+        }
+    }
+
+    private static MemberCensus overAeron(final String channel, final List<Path> here) {
+        ServerChannel.check(channel);
+        final Map<Integer, String> hosts = here.stream()
+                .map(MemberListFile::read)
+                .max(Comparator.comparingLong(ListedHosts::generation))
+                .orElse(ListedHosts.NONE)
+                .hosts();
+        try (ServerConnection connection = ServerConnection.toMembers(
+                MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1)),
+                MemberCensus.TIMEOUT_NS,
+                Secrets.NONE)) {
+            return connection.census(hosts);
+        }
+    }
+
+    /** The members as the command line or the configuration names them. */
+    private String channel(final List<Path> here) {
+        final String told = connect.told();
+        if (told != null && !ServerChannel.isCluster(told)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--connect takes the members of a cluster, as in cluster:0=host0:5710,1=host1:5710,2=host2:5710, not '"
+                            + told + "'; for TLS listeners, add --tls");
+        }
+        final Settings settings = connect.settings();
+        final String configured = told == null ? ConnectOptions.configured(settings) : told;
+        if (ServerChannel.isCluster(configured)) {
+            return configured;
+        }
+        if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
+            return "cluster:" + settings.string(Key.CLUSTER_MEMBERS);
+        }
+        throw here.isEmpty()
+                ? new ToolException(
+                        "no cluster member found in " + connect.directory().path()
+                                + "; give a member's data directory, or the parent directory of all members, with --dir, or the"
+                                + " members with --connect cluster:0=HOST:PORT,...")
+                : silence(here);
+    }
+
+    private ToolException silence(final List<Path> members) {
+        final Path path = connect.directory().path();
+        if (MembersView.isAnyAlive(members)) {
+            return new ToolException("a member in " + path
+                    + " is running but does not answer: it is starting, or waiting for a majority; check that the others are"
+                    + " running and can reach each other, and try again");
+        }
+        return new ToolException("no member answers in " + path
+                + "; start it with 'stowage serve', or try on the machine of another one");
+    }
+}

@@ -1,0 +1,122 @@
+package io.stowage.tools.init;
+
+import io.stowage.codecs.wire.Protocol;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.tools.certificates.CertificateAuthority;
+import io.stowage.tools.certificates.Renewal;
+import io.stowage.tools.certificates.TlsSetup;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code init} that concern certificates. A mixin. */
+final class TlsInitOptions {
+    private static final int MAX_DAYS = 36_500;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--tls",
+            description =
+                    "Enable TLS: create a CA, a certificate for each server, and a directory below clients/ for each client role.")
+    private boolean isWanted;
+
+    @Option(
+            names = "--tls-name",
+            paramLabel = "HOST",
+            split = ",",
+            description =
+                    "Further names or addresses for the server certificates, such as a load balancer's. Clients of a"
+                            + " single server connect to the first; its default is this machine's host name.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--ca-cert",
+            paramLabel = "FILE",
+            description = "Use this existing CA instead of a new one. Clients then authenticate with their secrets.")
+    private @Nullable Path caCertificate;
+
+    @Option(
+            names = "--ca-key",
+            paramLabel = "FILE",
+            description = "Private key of the existing CA. Without it, you supply each server's tls.crt and tls.key.")
+    private @Nullable Path caKey;
+
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description =
+                    "Validity of server and client certificates. Default: " + CertificateAuthority.DEFAULT_DAYS + '.')
+    private @Nullable Integer days;
+
+    @Option(
+            names = "--renew-certificates",
+            description = "Only renew the server and client certificates in and below --dir. Their keys stay the same.")
+    private boolean isRenewal;
+
+    boolean isWanted() {
+        return isWanted;
+    }
+
+    boolean isRenewal() {
+        return isRenewal;
+    }
+
+    void check() {
+        if (!isWanted && !isRenewal && (!names.isEmpty() || caCertificate != null || caKey != null || days != null)) {
+            throw wrong("--tls-name, --ca-cert, --ca-key and --days need --tls");
+        }
+        if (caKey != null && caCertificate == null) {
+            throw wrong("--ca-key needs --ca-cert");
+        }
+        if (isRenewal && (!names.isEmpty() || (caCertificate != null && caKey == null))) {
+            throw wrong("--renew-certificates keeps the names, and takes --ca-cert only with --ca-key");
+        }
+        if (days() < 1 || days() > MAX_DAYS) {
+            throw wrong("--days must be from 1 to " + MAX_DAYS + ", not " + days);
+        }
+    }
+
+    TlsSetup setup(final UUID cluster, final List<TlsEndpoint> endpoints) {
+        return TlsSetup.of(cluster, endpoints, names, caCertificate, caKey, days());
+    }
+
+    Renewal renew(final Path root) {
+        return Renewal.run(
+                root,
+                caCertificate == null || caKey == null ? null : CertificateAuthority.read(caCertificate, caKey),
+                days());
+    }
+
+    /** Where clients reach a single server. */
+    TlsEndpoint ownEndpoint() {
+        try {
+            return new TlsEndpoint(
+                    names.isEmpty()
+                            ? InetAddress.getLocalHost().getHostName()
+                            : names.getFirst().strip().replaceAll("^\\[|]$", ""),
+                    Protocol.DEFAULT_TLS_PORT);
+        } catch (final UnknownHostException e) {
+            throw new ToolException(
+                    "this machine's host name does not resolve; name the server with --tls-name HOST", e);
+        }
+    }
+
+    private int days() {
+        return days == null ? CertificateAuthority.DEFAULT_DAYS : days;
+    }
+
+    private ParameterException wrong(final String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

@@ -1,0 +1,182 @@
+package io.stowage.tools.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.common.config.Settings;
+import io.stowage.faults.Authority;
+import io.stowage.server.config.Key;
+import io.stowage.tools.Cli;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.settings.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The certificates of {@code init --tls}, verified by the real {@code openssl}. */
+class InitTlsTest {
+    private static final String MEMBERS = "0=alpha:5710,1=10.0.0.2:5710,2=[fd00::3]:6710";
+
+    private Path scratch;
+    private Path root;
+    private Authority existing;
+
+    @BeforeEach
+    void prepare(@TempDir final Path directory) throws IOException {
+        scratch = directory.toRealPath();
+        root = scratch.resolve("files");
+        existing = new Authority(scratch.resolve("existing"));
+    }
+
+    @Test
+    void shouldWriteEverythingThatMembersAndClientsNeed() throws IOException, CertificateParsingException {
+        assertThat(init("--tls-name", "lb.example.org").text()).contains("clients/agent", "ca/ca.key");
+
+        verify("ca/ca.crt", "sslserver -verify_hostname alpha", "member-0/tls.crt");
+        verify("member-1/ca.crt", "sslserver -verify_ip 10.0.0.2", "member-1/tls.crt");
+        verify(
+                "clients/agent/ca.crt",
+                "sslserver -verify_ip fd00::3 -verify_hostname lb.example.org",
+                "member-2/tls.crt");
+        verify("member-0/ca.crt", "sslclient", "clients/agent/client.crt");
+        assertThat(certificate("clients/agent/client.crt")
+                        .getSubjectX500Principal()
+                        .getName())
+                .contains("OU=agent");
+        assertThat(certificate("clients/agent/client.crt").getExtendedKeyUsage())
+                .as("a client cannot pose as a server")
+                .containsExactly("1.3.6.1.5.5.7.3.2");
+        assertThat(settings("member-2").string(Key.TLS_ENDPOINT)).isEqualTo("0.0.0.0:6709");
+        assertThat(settings("clients/operator").string(Key.CLIENT_CONNECT))
+                .isEqualTo("tls:alpha:5709,10.0.0.2:5709,[fd00::3]:6709");
+        assertThat(root.resolve("clients/agent/secrets")).hasSameTextualContentAs(root.resolve("secrets.agent"));
+        for (final String key : List.of("ca/ca.key", "member-0/tls.key", "clients/operator/client.key")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(key))))
+                    .isEqualTo("rw-------");
+        }
+        assertThat(init().complaint(ExitCode.FAILED)).contains("already exists");
+    }
+
+    @Test
+    void shouldRenewWithTheSameKeysAndNamesAndLeaveForeignCertificates() throws IOException {
+        init("--days", "1").text();
+        final X509Certificate before = certificate("member-1/tls.crt");
+        Files.write(
+                root.resolve("member-2/tls.crt"),
+                Files.readAllBytes(existing.server().certificate()));
+
+        final String said = Cli.run("init", "--renew-certificates", "--dir", root.toString())
+                .text();
+
+        assertThat(said.lines().filter(line -> line.startsWith("renewed"))).hasSize(6);
+        assertThat(said).contains("skipped        " + root.resolve("member-2/tls.crt"));
+        assertThat(certificate("member-1/tls.crt").getPublicKey()).isEqualTo(before.getPublicKey());
+        final String later = "-attime " + (System.currentTimeMillis() / 1_000 + 700 * 86_400);
+        verify("ca/ca.crt", "sslserver -verify_ip 10.0.0.2 " + later, "member-1/tls.crt");
+        verify("ca/ca.crt", "sslclient " + later, "clients/operator/client.crt");
+        assertThat(Cli.run(
+                                "init",
+                                "--renew-certificates",
+                                "--dir",
+                                root.resolve("member-0").toString())
+                        .complaint(ExitCode.FAILED))
+                .contains("ca/ca.key", "--ca-key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa:2048", "ed25519", "ec -pkeyopt ec_paramgen_curve:P-384"})
+    void shouldSignWithAnExistingIntermediateCa(final String kind) {
+        existing.openssl(
+                "req -x509 -newkey " + kind + " -nodes -days 20 -subj /O=firm/CN=issuing -CA ca.crt -CAkey ca.key"
+                        + " -addext keyUsage=keyCertSign -keyout new.key -out issuing.crt");
+        existing.openssl("pkey -in new.key -out issuing.key" + (kind.equals("ed25519") ? "" : " -traditional"));
+
+        init("--ca-cert", ofExisting("issuing.crt"), "--ca-key", ofExisting("issuing.key"))
+                .text();
+
+        verify(
+                ofExisting("ca.crt"),
+                "sslserver -verify_hostname alpha -untrusted " + root.resolve("member-0/tls.crt"),
+                "member-0/tls.crt");
+        assertThat(certificate("member-0/tls.crt").getNotAfter())
+                .isEqualTo(certificate(ofExisting("issuing.crt")).getNotAfter());
+        assertThat(settings("member-0").string(Key.TLS_CLIENT_CA))
+                .as("other certificates of that CA must grant no role")
+                .isEmpty();
+        assertThat(root.resolve("ca")).doesNotExist();
+    }
+
+    @Test
+    void shouldListTheFilesThatAnExistingCaHasToSupply() {
+        assertThat(init("--ca-cert", ofExisting("ca.crt")).text())
+                .contains("still needed   " + root.resolve("member-1/tls.key"));
+        assertThat(root.resolve("clients/agent/ca.crt")).hasSameTextualContentAs(existing.ca());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--tls-name lb:443,                            cannot be named in a certificate",
+        "--days 0,                                     --days must be from 1",
+        "--ca-key @ca.key,                             --ca-key needs --ca-cert",
+        "--ca-cert @server.crt --ca-key @server.key,   is not a CA certificate",
+        "--ca-cert @ca.crt --ca-key @server.key,       does not match",
+        "--ca-cert @missing.crt,                       there is no file",
+    })
+    void shouldRefuseWrongInputBeforeWritingAnything(final String options, final String message) {
+        existing.server();
+
+        final Cli.Result refused = init(Stream.of(options.split(" "))
+                .map(word -> word.startsWith("@") ? ofExisting(word.substring(1)) : word)
+                .toArray(String[]::new));
+
+        assertThat(refused.status()).isNotZero();
+        assertThat(refused.err()).contains(message);
+        assertThat(root.resolve("member-0")).doesNotExist();
+    }
+
+    @Test
+    void shouldFindCertificatesBesideALinkedConfigurationAsTheDebianPackageHasIt() throws IOException {
+        init().text();
+        final Path data = Files.createDirectory(scratch.resolve("var"));
+        final Path link = Files.createSymbolicLink(data.resolve("stowage.conf"), root.resolve("member-0/stowage.conf"));
+
+        assertThat(ServerSettings.memberContext(Settings.ofFile(link), data, null)
+                        .config()
+                        .text(Key.TLS_KEY))
+                .isEqualTo(root.resolve("member-0/tls.key").toString());
+    }
+
+    private Cli.Result init(final String... more) {
+        return Cli.run(Stream.concat(
+                        Stream.of("init", "--tls", "--dir", root.toString(), "--members", MEMBERS), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    private void verify(final String ca, final String purpose, final String file) {
+        existing.openssl("verify " + (Path.of(ca).isAbsolute() ? "" : "-x509_strict ") + "-CAfile " + root.resolve(ca)
+                + " -purpose " + purpose + ' ' + root.resolve(file));
+    }
+
+    private String ofExisting(final String name) {
+        return existing.ca().resolveSibling(name).toString();
+    }
+
+    private X509Certificate certificate(final String file) {
+        return new TlsFiles(null, root.resolve(file), null).chain().getFirst();
+    }
+
+    private Settings settings(final String directory) {
+        return Settings.ofFile(root.resolve(directory).resolve(Settings.FILE));
+    }
+}
