@@ -411,6 +411,43 @@ class ExplainCommandTest {
     }
 
     @Test
+    void shouldExplainConversions() throws IOException {
+        final StringBuilder fleet = new StringBuilder(TODAY + small());
+        for (int chunk = 1; chunk <= 4; chunk++) {
+            fleet.append(
+                    "{\"command\":\"keepAlive\",\"chunk\":%d,\"incarnation\":1,\"fence\":\"none\",\"tiers\":{\"PERFORMANCE\":{\"total\":%d}}}\n"
+                            .formatted(chunk, 100 * MIB));
+        }
+        final String pin = ",\"purpose\":\"RECLASSIFY\",\"priority\":\"PRIORITIZED\",\"existing\":[2,1]";
+        final String items =
+                String.join(",", item(2, 9, 20, ",\"purpose\":\"ELEVATE\""), item(2, 1, 60, pin), item(2, 1, 20, pin));
+        final long position = ScenarioJournal.write(
+                        directory, fleet + reserve(1, items.replace("CAPACITY", "PERFORMANCE")))
+                .last();
+
+        assertThat(explainItem(position, 1))
+                .contains(
+                        "because extent 8 of 9 did not fit",
+                        "has 0 B left below ELEVATE_LOAD_PPM",
+                        "asking for 7 extents");
+        assertThat(explainItem(position, 2))
+                .contains("has reached PRIORITIZED_SHARE_PPM", "asking for NORMAL priority");
+        assertThat(explainItem(position, 3)).contains("reclassify", "OK: granted");
+    }
+
+    private String explainItem(final long position, final int item) {
+        return Cli.run(
+                        "explain",
+                        "--position",
+                        Long.toString(position),
+                        "--item",
+                        Integer.toString(item),
+                        directory.toString())
+                .text()
+                .replaceAll("\\s+", " ");
+    }
+
+    @Test
     void shouldSayWhereAJournalIsDamaged() throws IOException {
         final ScenarioJournal log = ScenarioJournal.write(directory, small() + reserve(1, item(3, 1, 16, "")));
         damage("n3");

@@ -1,5 +1,6 @@
 package io.stowage.tools.explain;
 
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.explain.PickWords;
 import io.stowage.common.explain.RefusalWords;
@@ -130,14 +131,14 @@ final class ExplanationText {
 
     private String result(final Item item) {
         final long asked = item.asked().extents();
+        // The elevation limit refuses an extent before it is placed.
+        final int tried = item.extents().size() + (item.reason() == Reason.ELEVATE_LOAD_EXCEEDED ? 1 : 0);
         return switch (item.result()) {
             case OK -> "OK: granted" + (asked == 1 ? "" : ", all " + Text.count(asked, "extent"));
             case PARTIAL -> "PARTIAL: " + item.granted() + " of " + Text.count(asked, "extent") + " granted";
             default ->
                 RefusalWords.code(item.result(), item.reason()) + ": nothing was granted"
-                        + (item.extents().size() > 1
-                                ? ", because extent " + item.extents().size() + " of " + asked + " did not fit"
-                                : "");
+                        + (tried > 1 ? ", because extent " + tried + " of " + asked + " did not fit" : "");
         };
     }
 

@@ -2,6 +2,7 @@ package io.stowage.common.explain;
 
 import io.stowage.client.ResultText;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.text.Text;
@@ -27,10 +28,18 @@ public final class RefusalWords {
     /** One sentence after another, none with a full stop. */
     public static List<String> of(final Explanation explanation, final Item item) {
         final Asked asked = item.asked();
+        final String ofReclassifying = asked.purpose() == Purpose.RECLASSIFY ? reclassifying(item) : "";
+        if (!ofReclassifying.isEmpty()) {
+            return List.of(ofReclassifying);
+        }
         return switch (item.reason()) {
+            case ELEVATE_LOAD_EXCEEDED ->
+                List.of("an extent needs " + Text.bytes(item.found()) + ", and the pool's PERFORMANCE tier has "
+                        + Text.bytes(item.expected()) + " left below ELEVATE_LOAD_PPM");
             case REBUILD_HEADROOM -> headroom(item);
             case CHUNKS_SILENT, SPACE_UNSETTLED -> passing(explanation, item);
-            case SPREAD_AWAITED -> List.of(ResultText.of(item.result(), item.reason(), 0, 0));
+            case SPREAD_AWAITED, LOCAL_NODE_UNAVAILABLE, LOCALITY_SUSPENDED, REPLICA_IS_LOCAL ->
+                List.of(ResultText.of(item.result(), item.reason(), 0, 0));
             case SOURCES_SILENT, SOURCES_LOST -> tooFewSources(item);
             case UNKNOWN_POOL ->
                 List.of("there is no pool " + asked.pool() + "; the pools are " + Words.list(explanation.pools()));
@@ -71,6 +80,21 @@ public final class RefusalWords {
                     case NO_SLOT -> noSlot(item);
                     default -> missing(explanation, item);
                 };
+        };
+    }
+
+    /** Empty where the usual words apply. */
+    private static String reclassifying(final Item item) {
+        final Asked asked = item.asked();
+        return switch (item.reason()) {
+            case CHUNKS_FULL ->
+                "one of " + Words.chunks(asked.existing())
+                        + " lacks the free space, or has reached PRIORITIZED_SHARE_PPM";
+            case CHUNKS_UNUSABLE ->
+                "one of " + Words.chunks(asked.existing()) + " is not in service, or not in that pool";
+            case BAD_RESILIENCY -> "reclassifying needs one existing chunk for each replica or shard";
+            case BAD_SIZE -> asked.extents() > 1 ? "each extent is reclassified in an item of its own" : "";
+            default -> "";
         };
     }
 
@@ -174,7 +198,7 @@ public final class RefusalWords {
     }
 
     private static String withRoom(final Explanation explanation, final Asked asked) {
-        final boolean protects = asked.purpose() == io.stowage.codecs.Purpose.TEMPORARY
+        final boolean protects = asked.purpose() == Purpose.TEMPORARY
                 || explanation.reposition() == io.stowage.codecs.RepositionKind.RECOVER;
         return MissingWords.withRoom(
                 asked.segmentBytes(),
