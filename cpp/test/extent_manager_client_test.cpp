@@ -136,6 +136,28 @@ TEST(ExtentManagerClient, TrustsOnlyItsAuthorityAndReadsThatAgainForEachSession)
     EXPECT_TRUE(rig.opens());
 }
 
+TEST(ExtentManagerClient, TrustsAnIntermediateAuthorityWithoutItsRoot) {
+    const Certificate root("DNS:root");
+    const Certificate issuer("DNS:issuer", 3600, &root);
+    const Certificate sibling("DNS:sibling", 3600, &root);
+    const Certificate own(kLoopback, 3600, &issuer);
+    std::ofstream(own.file, std::ios::app) << std::ifstream(issuer.file).rdbuf();
+    for (const Certificate *trusted : {&root, &issuer, &own, &sibling}) {
+        Rig rig;
+        FakeTlsServer server(own);
+        rig.servers = {&server};
+        rig.context.server = server.endpoint();
+        rig.context.caFile = trusted->file;
+        EXPECT_TRUE(trusted == &sibling ? rig.hears("certificate is not trusted") : rig.opens());
+    }
+}
+
+TEST(ExtentManagerClient, SaysThatNoMajorityHasElectedALeader) {
+    Rig rig;
+    rig.server.knowsNoLeader = true;
+    EXPECT_TRUE(rig.hears("no majority"));
+}
+
 TEST(ExtentManagerClient, SpeaksNoOtherProtocol) {
     Rig old;
     old.server.speaksOnlyTls12 = true;

@@ -56,31 +56,33 @@ struct IgnoredPipe {
 
 }  // namespace
 
-Certificate::Certificate(const std::string &names, long validForSeconds) {
-    EVP_PKEY *key = nullptr;
+Certificate::Certificate(const std::string &names, long validForSeconds, const Certificate *issuer) {
     EVP_PKEY_CTX *const maker = EVP_PKEY_CTX_new_id(EVP_PKEY_ED25519, nullptr);
     EVP_PKEY_keygen_init(maker);
-    EVP_PKEY_keygen(maker, &key);
-    X509 *const made = X509_new();
-    X509_set_version(made, 2);
-    X509_gmtime_adj(X509_getm_notBefore(made), -3600);
-    X509_gmtime_adj(X509_getm_notAfter(made), validForSeconds);
-    X509_set_pubkey(made, key);
-    keyFile = temporaryFile([&](FILE *to) { PEM_write_PrivateKey(to, key, nullptr, nullptr, 0, nullptr, nullptr); });
-    X509_NAME_add_entry_by_txt(X509_get_subject_name(made), "O", MBSTRING_ASC,
+    EVP_PKEY_keygen(maker, &key_);
+    X509_set_version(made_, 2);
+    X509_gmtime_adj(X509_getm_notBefore(made_), -3600);
+    X509_gmtime_adj(X509_getm_notAfter(made_), validForSeconds);
+    X509_set_pubkey(made_, key_);
+    keyFile = temporaryFile([&](FILE *to) { PEM_write_PrivateKey(to, key_, nullptr, nullptr, 0, nullptr, nullptr); });
+    X509_NAME_add_entry_by_txt(X509_get_subject_name(made_), "O", MBSTRING_ASC,
                                reinterpret_cast<const unsigned char *>(keyFile.c_str()), -1, -1, 0);
-    X509_set_issuer_name(made, X509_get_subject_name(made));
+    const Certificate &signer = issuer == nullptr ? *this : *issuer;
+    X509_set_issuer_name(made_, X509_get_subject_name(signer.made_));
     X509_EXTENSION *const alternatives = X509V3_EXT_conf_nid(nullptr, nullptr, NID_subject_alt_name, names.c_str());
-    X509_add_ext(made, alternatives, -1);
-    X509_sign(made, key, nullptr);
-    file = temporaryFile([&](FILE *to) { PEM_write_X509(to, made); });
+    X509_add_ext(made_, alternatives, -1);
+    X509_EXTENSION *const maySign = X509V3_EXT_conf_nid(nullptr, nullptr, NID_basic_constraints, "CA:TRUE");
+    X509_add_ext(made_, maySign, -1);
+    X509_sign(made_, signer.key_, nullptr);
+    file = temporaryFile([&](FILE *to) { PEM_write_X509(to, made_); });
     X509_EXTENSION_free(alternatives);
-    X509_free(made);
-    EVP_PKEY_free(key);
+    X509_EXTENSION_free(maySign);
     EVP_PKEY_CTX_free(maker);
 }
 
 Certificate::~Certificate() {
+    X509_free(made_);
+    EVP_PKEY_free(key_);
     unlink(file.c_str());
     unlink(keyFile.c_str());
 }
@@ -196,7 +198,7 @@ void FakeTlsServer::onFrame(std::string frame) {
     const auto answer = [&](auto &reply) { reply.header().correlationId(header.correlationId()); };
     switch (arrived.templateId()) {
         case codecs::ConnectRequest::sbeTemplateId():
-            if (!leader.empty()) {
+            if (knowsNoLeader || !leader.empty()) {
                 verdict(codecs::ResultCode::NOT_LEADER, leader);
             } else if (SSL_CTX_get_verify_mode(context_) != SSL_VERIFY_NONE) {
                 verdict(codecs::ResultCode::OK, "");

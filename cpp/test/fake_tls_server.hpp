@@ -6,15 +6,19 @@
 #include <string>
 #include <vector>
 
-/// A key and a certificate that has signed itself, in temporary files: so it is its own authority.
+/// A key and a certificate in temporary files. Without an issuer it has signed itself, and so is its own authority.
 struct Certificate {
     /// The names as OpenSSL writes them: "IP:127.0.0.1,DNS:localhost".
-    explicit Certificate(const std::string &names, long validForSeconds = 3600);
+    explicit Certificate(const std::string &names, long validForSeconds = 3600, const Certificate *issuer = nullptr);
     ~Certificate();
     Certificate(const Certificate &) = delete;
 
     std::string file;
     std::string keyFile;
+
+private:
+    EVP_PKEY *key_ = nullptr;
+    X509 *made_ = X509_new();
 };
 
 /// The TLS port of a server, on loopback and in the test's thread, with one connection at a time. It opens sessions and returns
@@ -40,6 +44,7 @@ public:
     bool reads = true;
     bool speaksStowage = true;
     bool speaksOnlyTls12 = false;
+    bool knowsNoLeader = false;
     std::string leader;  ///< Not empty: it follows that one.
     std::vector<std::uint8_t> secret;
     std::uint32_t maxCommandLength = 512 << 10;

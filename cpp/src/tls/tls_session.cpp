@@ -180,8 +180,11 @@ void TlsSession::onGreeting(const Frame &frame) {
     if (frame.templateId() == codecs::SessionEvent::sbeTemplateId()) {
         // Not every refusal names a request.
         if (auto event = frame.as<codecs::SessionEvent>(); event.result() == ResultCode::NOT_LEADER) {
-            preferLeader(textOf(event));
-            throw BrokenStream("this member does not lead; check that a majority runs, and that all are named");
+            const std::string named = textOf(event);
+            preferLeader(named);
+            throw BrokenStream(named.find(':') == std::string::npos
+                                   ? "no majority of the members has elected a leader; start those that are down"
+                                   : "this member does not lead; check that all members are named");
         } else if (isFinal(event.result())) {
             const Refusal refusal{event.result(), event.reason(), 0, 0, "the server refused the session: " + textOf(event)};
             close();

@@ -67,6 +67,8 @@ TlsCredentials::TlsCredentials(const std::string &caFile, const std::string &cer
     requireFile(context != nullptr && SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) == 1, "TLS 1.3");
     ERR_clear_error();
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
+    // As in Java, each certificate of caFile is a trust anchor. OpenSSL would insist on a self-signed one.
+    X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
     SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
     // Else OpenSSL would wait for a passphrase at the terminal.
     SSL_CTX_set_default_passwd_cb(context, [](char *, int, int, void *) { return 0; });
