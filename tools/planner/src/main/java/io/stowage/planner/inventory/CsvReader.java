@@ -60,7 +60,7 @@ final class CsvReader implements SystemReader {
                     rows.stream().filter(row -> !totals.contains(row)).toList();
             final CsvFigures figures = new CsvFigures(file, header, others, hints, findings);
             final CsvSums sums = new CsvSums(file, header, figures);
-            totals.addAll(sums.unlabelled(others));
+            totals.addAll(sums.unlabelled(others, findings));
             final Sheet sheet = new Sheet(header, figures, sums, findings);
             for (final CsvRow row : rows) {
                 if (totals.contains(row)) {

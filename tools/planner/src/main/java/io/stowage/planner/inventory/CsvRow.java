@@ -68,7 +68,9 @@ record CsvRow(int line, List<String> cells) {
     }
 
     private static String plain(final String cell) {
-        final String text = MARKUP.matcher(LINK.matcher(cell).replaceAll("$1")).replaceAll("");
+        final String text = MARKUP.matcher(
+                        LINK.matcher(cell.replace("&nbsp;", " ")).replaceAll("$1"))
+                .replaceAll("");
         return Typed.value(EMPHASIS.matcher(text).replaceAll("$2").strip());
     }
 

@@ -4,6 +4,7 @@ import io.stowage.common.text.ToolException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,7 @@ final class CsvSums {
         private double capacityBytes;
         private double sizeCellBytes;
         private double usedBytes;
+        private int rowCount;
     }
 
     CsvSums(final InventoryFile file, final CsvHeader header, final CsvFigures figures) {
@@ -89,39 +91,58 @@ final class CsvSums {
                 others.filter(cell -> TOTAL_WORD.matcher(cell.replace(":", "")).matches()));
     }
 
-    /** Subtotals without a known label, as in a pivot table: the row names no disk, and has the size of all named disks of its node. */
-    Set<CsvRow> unlabelled(final List<CsvRow> rows) {
-        final Map<String, List<CsvRow>> named = new HashMap<>();
-        final List<CsvRow> unnamed = new ArrayList<>();
+    /**
+     * Totals without a known label, as in a pivot table or in another language. Such a row names no disk, and has the size of the named disks of its
+     * node, of the node above it, or of all.
+     */
+    Set<CsvRow> unlabelled(final List<CsvRow> rows, final Findings findings) {
+        final Map<String, Sum> named = new HashMap<>();
+        final Sum allNamed = new Sum();
+        final Map<CsvRow, String> nodeAbove = new LinkedHashMap<>();
         String node = "";
+        String above = "";
         for (final CsvRow row : rows) {
-            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : header.cell(row, CsvColumn.NODE);
+            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : Findings.key(header.cell(row, CsvColumn.NODE));
             if (header.cell(row, CsvColumn.DISK).isEmpty()) {
-                unnamed.add(row);
+                nodeAbove.put(row, above);
+                above = "";
             } else {
-                named.computeIfAbsent(Findings.key(node), first -> new ArrayList<>())
-                        .add(row);
+                above = node;
+                for (final Sum sum : List.of(allNamed, named.computeIfAbsent(node, first -> new Sum()))) {
+                    sum.sizeCellBytes += read(row, figures::size);
+                    sum.rowCount++;
+                }
             }
         }
-        final Map<String, Double> sizes = new HashMap<>();
-        named.forEach((name, own) -> sizes.put(
-                name, own.stream().mapToDouble(row -> read(row, figures::size)).sum()));
         final Set<CsvRow> found = new HashSet<>();
-        boolean isCertain = false;
-        for (final CsvRow row : unnamed) {
+        final Set<CsvRow> besideOneDisk = new HashSet<>();
+        nodeAbove.forEach((row, last) -> {
             final String cell = header.cell(row, CsvColumn.NODE);
-            final String owner = Findings.key(
-                    named.containsKey(Findings.key(cell))
-                            ? cell
-                            : LAST_WORD.matcher(cell).replaceFirst(""));
-            final double size = sizes.getOrDefault(owner, 0.0);
-            if (size > 0 && Math.abs(read(row, figures::size) - size) <= size * TOLERANCE) {
+            final Sum own = named.getOrDefault(
+                    Findings.key(cell),
+                    named.get(Findings.key(LAST_WORD.matcher(cell).replaceFirst(""))));
+            if (own != null) {
+                if (hasSize(row, own)) {
+                    (own.rowCount > 1 ? found : besideOneDisk).add(row);
+                }
+            } else if (!cell.isEmpty()
+                    && Stream.of(named.getOrDefault(last, allNamed), allNamed)
+                            .anyMatch(sum -> sum.rowCount > 1 && hasSize(row, sum))) {
                 found.add(row);
-                // Beside a single disk, an equal row may be a second one.
-                isCertain |= named.getOrDefault(owner, List.of()).size() > 1;
+                findings.warn(
+                        "Left out, because they have the size of the disks above them (name the disk if it is one)",
+                        cell);
             }
+        });
+        // Beside a single disk, an equal row is a second disk unless the table has subtotals.
+        if (!found.isEmpty()) {
+            found.addAll(besideOneDisk);
         }
-        return isCertain ? found : Set.of();
+        return found;
+    }
+
+    private boolean hasSize(final CsvRow row, final Sum sum) {
+        return Math.abs(read(row, figures::size) - sum.sizeCellBytes) <= sum.sizeCellBytes * TOLERANCE;
     }
 
     /** Counts a row of disks; rows and totals must come in the order of the file. */

@@ -37,6 +37,15 @@ class SpreadsheetTest {
     }
 
     @Test
+    void shouldRecogniseTotalsInAnyLanguageByTheirSize() {
+        final Inventory inventory = read(
+                "node,disk,size/a,x,1TB/a,y,2TB/Razem,,3TB/b,x,2TB/b,y,2TB/b Total&nbsp;,,4TB/c,,5TB/Yhteensa,,7TB");
+
+        assertThat(inventory.capacityBytes()).isEqualTo(12 * TB);
+        assertThat(inventory.warnings()).anyMatch(warning -> warning.endsWith("Razem, Yhteensa."));
+    }
+
+    @Test
     void shouldKeepNodesWhoseNamesLookLikeTotalsOrMarkup() {
         assertThat(read("node,disk,size/total-1,,1TB/max,,1TB/my_own_box,x,1TB/my_own_box,,1TB/Total Recall,x,1TB")
                         .disks())
