@@ -28,7 +28,7 @@ class SecureClusterIT {
     @TempDir
     private Path scratch;
 
-    private Path root;
+    private Path root = Path.of("");
 
     @Test
     void shouldAnswerOverTlsAsOverAeronAndRestoreItsBackups() throws IOException {

@@ -42,6 +42,7 @@ public final class ClusterApi {
     private final Duration timeout;
     private @Nullable TlsEndpoint leader;
 
+    @SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
     private record Response(int status, byte[] body) {
         JsonNode json() {
             try {

@@ -123,7 +123,7 @@ final class CephReader implements SystemReader {
         findings.checkTotal(
                 file,
                 what,
-                Range.around(stated, stated * TOLERANCE),
+                Range.around((double) stated, stated * TOLERANCE),
                 osds.values().stream().reduce(Range.ZERO, Range::plus));
     }
 
@@ -289,7 +289,7 @@ final class CephReader implements SystemReader {
             maxAvail.add(
                     hints.isOnePool() ? "" : disk.deviceClass(),
                     disk,
-                    weight == Disk.UNKNOWN ? Math.max(0, measured) : weight);
+                    weight == Disk.UNKNOWN ? Math.max(0, measured) : (double) weight);
         }
     }
 

@@ -132,7 +132,7 @@ final class HdfsReader implements SystemReader {
             findings.checkTotal(
                     file,
                     label,
-                    Range.around(stated, stated * TOLERANCE),
+                    Range.around((double) stated, stated * TOLERANCE),
                     datanodes.stream()
                             .map(one ->
                                     new Range(one.state() == Disk.State.UP ? one.bytes(label) : 0, one.bytes(label)))

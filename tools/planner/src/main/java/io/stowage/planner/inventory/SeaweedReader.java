@@ -92,7 +92,9 @@ final class SeaweedReader implements SystemReader {
         double shardSlots() {
             return shardCount == 0 && listsVolumes
                     ? 0
-                    : Math.max(maxSlots - localVolumes - freeSlots, (double) shardCount / SeaweedCopies.DATA_SHARDS);
+                    : Math.max(
+                            (double) (maxSlots - localVolumes - freeSlots),
+                            (double) shardCount / SeaweedCopies.DATA_SHARDS);
         }
 
         /** New data goes into free slots, and into volumes that are neither full nor read-only. */
@@ -175,7 +177,7 @@ final class SeaweedReader implements SystemReader {
             } else if (total.matches()) {
                 final long stated = Long.parseLong(total.group(1));
                 findings.checkTotal(
-                        file, "total size", Range.around(stated, stated / 1e6), Range.around(listedBytes, 0));
+                        file, "total size", Range.around((double) stated, stated / 1e6), Range.around(listedBytes, 0));
             } else if (sum.matches()) {
                 final boolean isOwn = sum.group(1).equals("Disk") || !hasDiskLines;
                 close(isOwn ? Long.parseLong(sum.group(2)) : Disk.UNKNOWN);

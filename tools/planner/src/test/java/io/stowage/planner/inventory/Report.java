@@ -54,6 +54,8 @@ public enum Report {
         return !name().startsWith("SEAWEED");
     }
 
+    @SuppressWarnings(
+            "AnnotateFormatMethod") // The annotation is not on the class path, and some formats are chosen at run time.
     static String format(final String format, final Object... values) {
         return String.format(Locale.ROOT, format, values);
     }
@@ -107,11 +109,24 @@ public enum Report {
     }
 
     private String ozoneText(final Cluster cluster) {
-        final String block = this == OZONE_TEXT
-                ? "ID        : u%d \nHostname  : %s \nOzone Capacity : %d B (1 TB) \nOzone Used : %d B (1 TB) \n"
-                        + "Ozone Used %% : 1.00%% (Ozone Used/Ozone Capacity) \nOzone Available : %d B (1 TB) \n\n"
-                : "UUID : u%d\nHostname : %s\nCapacity : %d B (1 TB)\nTotal Used : 0 B (0 B)\nOzone Used : %d B (1 TB)\n"
-                        + "Remaining : %d B (1 TB)\nRemaining Allocatable : 0 B (0 B)\n\n";
+        final String block = this == OZONE_TEXT ? """
+                ID        : u%d\s
+                Hostname  : %s\s
+                Ozone Capacity : %d B (1 TB)\s
+                Ozone Used : %d B (1 TB)\s
+                Ozone Used %% : 1.00%% (Ozone Used/Ozone Capacity)\s
+                Ozone Available : %d B (1 TB)\s
+
+                """ : """
+                UUID : u%d
+                Hostname : %s
+                Capacity : %d B (1 TB)
+                Total Used : 0 B (0 B)
+                Ozone Used : %d B (1 TB)
+                Remaining : %d B (1 TB)
+                Remaining Allocatable : 0 B (0 B)
+
+                """;
         final Cluster live = part(cluster, false);
         return format("Usage Information (%d Datanodes)\n\n", live.drives().size())
                 + live.each(drive -> format(
