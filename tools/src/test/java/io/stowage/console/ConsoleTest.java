@@ -398,6 +398,10 @@ class ConsoleTest {
         final Browser page = browser;
         assumeTrue(page != null, Browser.ABSENT);
         Objects.requireNonNull(page).screen(width, 800, isDark);
+        // The tests share the browser, and the page of another server may still be polling.
+        page.open("about:blank");
+        page.requests();
+        page.complaints();
         page.open(stage.url());
         page.awaitText(".map", "4 lost");
         return page;

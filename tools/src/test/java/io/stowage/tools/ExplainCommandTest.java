@@ -421,7 +421,7 @@ class ExplainCommandTest {
         final String pin = ",\"purpose\":\"RECLASSIFY\",\"priority\":\"PRIORITIZED\",\"existing\":[2,1]";
         final String items =
                 String.join(",", item(2, 9, 20, ",\"purpose\":\"ELEVATE\""), item(2, 1, 60, pin), item(2, 1, 20, pin));
-        final long position = ScenarioJournal.write(
+        final long position = ScenarioJournal.ofToday(
                         directory, fleet + reserve(1, items.replace("CAPACITY", "PERFORMANCE")))
                 .last();
 

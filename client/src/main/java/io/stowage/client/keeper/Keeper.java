@@ -299,6 +299,11 @@ final class Keeper implements ExtentListener {
     }
 
     @Override
+    public boolean wantsPoolModes() {
+        return true;
+    }
+
+    @Override
     public void onPoolModes(
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
         tiering.modes().onPoolModes(pool, new PoolModes.Modes(drain, elevate));

@@ -241,8 +241,18 @@ public interface ExtentListener {
     default void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
+     * Whether the client reads the modes of all pools for {@link #onPoolModes}, which takes a query in each session and after each change.
+     *
+     * @return false unless overridden.
+     */
+    default boolean wantsPoolModes() {
+        return false;
+    }
+
+    /**
      * The modes of one pool. Called for every pool in each session, and whenever the modes of any pool have changed. Never called below feature level 4,
      * where {@link #onModes} holds for all pools.
+     * Called only if {@link #wantsPoolModes} returns true.
      *
      * @param pool    id.
      * @param migrate the order of moves in its CAPACITY tier.

@@ -43,7 +43,7 @@ final class PoolModeListing {
     }
 
     int poll(final FrameSink out, final long nowNs) {
-        if (!isReading && version != listedVersion) {
+        if (!isReading && version != listedVersion && listener.wantsPoolModes()) {
             isReading = true;
             listedVersion = version;
             after = 0;

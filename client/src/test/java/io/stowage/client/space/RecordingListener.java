@@ -138,6 +138,11 @@ final class RecordingListener implements ExtentListener {
     }
 
     @Override
+    public boolean wantsPoolModes() {
+        return true;
+    }
+
+    @Override
     public void onPoolModes(
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
         news.add("pool " + pool + ' ' + drain);

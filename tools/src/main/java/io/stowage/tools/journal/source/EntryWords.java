@@ -60,11 +60,19 @@ final class EntryWords extends AbstractTokenListener {
             if (type.encoding().primitiveType() == PrimitiveType.CHAR) {
                 tell(field, CommandSchema.text(buffer, index, type.arrayLength()));
             }
-        } else {
+        } else if (isSent(field, buffer, index, type, version)) {
             final StringBuilder value = new StringBuilder();
             Types.appendAsString(value, buffer, index, type.encoding());
             tell(field, value.toString());
         }
+    }
+
+    private static boolean isSent(
+            final Token field, final DirectBuffer buffer, final int index, final Token type, final int version) {
+        return !field.isOptionalEncoding()
+                || (version >= field.version()
+                        && Types.getLong(buffer, index, type.encoding())
+                                != type.encoding().applicableNullValue().longValue());
     }
 
     private void address(final long half, final String name) {

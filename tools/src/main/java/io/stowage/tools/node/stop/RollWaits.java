@@ -82,7 +82,7 @@ final class RollWaits {
         for (final SpreadReporterRow row : state.safety().reporters()) {
             if (row.state() == SpreadReportState.NOT_SUPPORTED) {
                 uncounted.add(row.em());
-                if (lastSeenMs.getOrDefault(row.em(), 0L) < sinceMs) {
+                if (lastSeenMs.getOrDefault(row.em(), 0L) <= sinceMs) {
                     return Optional.of("a heartbeat of " + StopReport.name(row.em()));
                 }
             } else if (row.state() != SpreadReportState.NO_DATA

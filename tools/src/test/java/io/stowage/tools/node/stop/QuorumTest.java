@@ -31,7 +31,8 @@ class QuorumTest {
 
         assertThat(new Quorum(List.of(member(1, true), elsewhere), true).doubt().orElseThrow())
                 .contains("no node has the address or name of member 9");
-        assertThat(new Quorum(List.of(), true).doubt().orElseThrow()).contains("--connect");
+        assertThat(new Quorum(List.of(), true).doubt().orElseThrow())
+                .contains("locations of Stowage's members are unknown");
         assertThat(new Quorum(List.of(), false).doubt()).isEmpty();
     }
 
