@@ -257,6 +257,8 @@ public final class ExtentManagerCommands {
     }
 
     private BooleanType isReportWanted(final int em) {
-        return ems.lastVersion(em) == 0 || ems.hasLeftVersions(em) ? BooleanType.TRUE : BooleanType.FALSE;
+        // After a restore: an extent manager whose table does not change would never report by itself.
+        final boolean isOutdated = cluster.level() >= RulesLevel.V0_4 && ems.isOutdated(em);
+        return ems.lastVersion(em) == 0 || ems.hasLeftVersions(em) || isOutdated ? BooleanType.TRUE : BooleanType.FALSE;
     }
 }
