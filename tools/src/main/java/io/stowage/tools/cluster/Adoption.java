@@ -231,7 +231,7 @@ final class Adoption {
 
     private List<Path> targets() {
         return members == null
-                ? Stream.of(JOURNAL, SNAPSHOTS, Settings.FILE, MemberFiles.SECRETS)
+                ? Stream.concat(OF_SERVER.stream(), Stream.of(Settings.FILE, MemberFiles.SECRETS))
                         .map(to::resolve)
                         .toList()
                 : members.ids().stream()
@@ -442,6 +442,7 @@ final class Adoption {
         final List<String> result = Files.readAllLines(work.resolve(RESULT));
         try (Stream<Path> prepared = Files.list(work.resolve(PREPARED))) {
             for (final Path path : prepared.toList()) {
+                // Only a TLS file that the operator has supplied can be there: run() refuses all others.
                 if (Files.isRegularFile(path) && Files.exists(to.resolve(path.getFileName()))) {
                     continue;
                 }

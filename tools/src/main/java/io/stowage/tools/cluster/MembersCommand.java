@@ -43,6 +43,11 @@ abstract class MembersCommand implements Runnable {
 
     /** Data directories of the members on this machine; none if the command line names other servers. */
     List<Path> here() {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--cluster")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "this command opens no session, so it cannot check --cluster; leave the option out");
+        }
         return connect.isRemote()
                 ? List.of()
                 : MemberFiles.find(connect.directory().path());

@@ -30,7 +30,7 @@ class ClusterSnapshotTest {
 
     @Test
     void shouldWaitForASnapshotThatIsUnderWay() throws InterruptedException, ExecutionException {
-        final Callable<String> command = this::snapshot;
+        final Callable<String> command = () -> snapshot(root.toString());
         try (OneMember member = OneMember.launch(root);
                 ExecutorService operators = Executors.newFixedThreadPool(AT_ONCE)) {
             member.fill();
@@ -42,17 +42,17 @@ class ClusterSnapshotTest {
     }
 
     /** On a busy machine the member may answer too late, and an operator tries again. */
-    private String snapshot() {
+    private static String snapshot(final String directory) {
         Cli.Result result;
         do {
-            result = Cli.run("cluster", "snapshot", "--dir", root.toString());
+            result = Cli.run("cluster", "snapshot", "--dir", directory);
             assertThat(result.err()).doesNotContain("SNAPSHOT", "could not save");
         } while (!result.err().isEmpty());
         return result.text();
     }
 
     @Test
-    void shouldFindAMemberWhoseSettingsWereGivenOnItsCommandLine() throws InterruptedException {
+    void shouldFindAMemberWhoseSettingsWereGivenOnItsCommandLine() {
         final String home = root.resolve("home").toString();
         try (ServerProcess member = ServerProcess.start(
                 "serve",
@@ -72,10 +72,7 @@ class ClusterSnapshotTest {
                 "limits.space-rows=16384")) {
             member.await("member 4 leads");
 
-            while (Cli.run("cluster", "snapshot", "--dir", home).status() != 0) {
-                assertThat(member.isAlive()).isTrue();
-                Thread.sleep(100);
-            }
+            assertThat(snapshot(home)).contains("completed on the leader");
             assertThat(Cli.run("cluster", "status", "--json", "--dir", home).out())
                     .contains("stateHashesAgreed");
         }

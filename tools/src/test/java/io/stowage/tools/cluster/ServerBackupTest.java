@@ -1,0 +1,97 @@
+package io.stowage.tools.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.common.config.Settings;
+import io.stowage.engine.Limits;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.tools.Cli;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.settings.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standalone server is backed up over TLS while it runs. */
+@Timeout(300)
+class ServerBackupTest {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    @Tag("slow")
+    void shouldRestoreTheBackupOfARunningServerAndRefuseForeignOrDamagedFiles() throws IOException {
+        final Path data = scratch.resolve("data");
+        final Path backup = scratch.resolve("backup");
+        Cli.run("init", "--tls", "--tls-name", "localhost", "--dir", data.toString())
+                .text();
+        try (StandaloneServer server = launch(data)) {
+            final String connect = "--connect=tls:localhost:" + server.tlsPort();
+            Cli.run("pool", "create", "kept", connect, "--timeout=60", "--dir=" + data)
+                    .text();
+            Cli.run("cluster", "backup", "--to=" + backup, connect, "--timeout=60", "--dir=" + data)
+                    .text();
+        }
+
+        final Path used = Files.createDirectory(scratch.resolve("used"));
+        Files.writeString(used.resolve("limits.conf"), "limits.pools = 1");
+        assertThat(restore(backup, used).complaint(ExitCode.FAILED)).contains("limits.conf already exists");
+
+        final Path restored = scratch.resolve("restored");
+        assertThat(restore(backup, restored).text()).doesNotContain("still needed");
+        try (StandaloneServer server = launch(restored)) {
+            assertThat(Cli.run(
+                                    "pool",
+                                    "list",
+                                    "--connect=tls:localhost:" + server.tlsPort(),
+                                    "--timeout=60",
+                                    "--dir=" + restored)
+                            .text())
+                    .contains("kept");
+        }
+
+        final Path snapshot = new SnapshotStore(backup).list().getFirst().path();
+        final byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(snapshot, bytes);
+        assertThat(restore(backup, scratch.resolve("other")).complaint(ExitCode.FAILED))
+                .contains("is damaged");
+    }
+
+    @Test
+    void shouldRefuseAClusterIdThatItCannotCheck() {
+        assertThat(Cli.run("cluster", "snapshot", "--cluster=" + UUID.randomUUID(), "--dir=" + scratch)
+                        .complaint(ExitCode.USAGE))
+                .contains("cannot check --cluster");
+    }
+
+    private Cli.Result restore(final Path backup, final Path to) {
+        return Cli.run(
+                "cluster",
+                "restore",
+                "--from=" + backup,
+                "--dir=" + to,
+                "--secrets=" + scratch.resolve("data/secrets"));
+    }
+
+    private static StandaloneServer launch(final Path directory) {
+        final Settings settings = Settings.load(
+                directory.resolve(Settings.FILE),
+                Map.of(
+                        "tls.endpoint", "localhost:0",
+                        "server.endpoint", "",
+                        "admin.endpoint", "none",
+                        "session.timeout", "60s",
+                        "session.handshake-timeout", "30s",
+                        "media.liveness-timeout", "60s"));
+        return StandaloneServer.launch(
+                ServerSettings.context(settings, directory).limits(Limits.small()));
+    }
+}
