@@ -326,7 +326,8 @@ class SdkEndToEndTest {
     void shouldOpenANewSessionForTheCallAfterALongPause() {
         final StandaloneServer.Context ctx =
                 TestServers.context(directory).endpoint("localhost:0").secrets(secrets);
-        ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(1));
+        // Well above the keepalive interval, from which on the client notices that it has paused.
+        ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(3));
         try (StandaloneServer server = StandaloneServer.launch(ctx);
                 BlockingOperator operator = operator(Objects.requireNonNull(server.endpoint()));
                 RawClient watch = RawClient.ipc(server)) {
