@@ -74,7 +74,14 @@ class CppCodecsTest {
             "ReportWanted",
             "SlotsFreed",
             "ModeChanged",
-            "ChunkStateChanged");
+            "ChunkStateChanged",
+            "FindPeers",
+            "FindPeersReply",
+            "DiskGone",
+            "ReportSpread",
+            "SafetyChanged",
+            "PoolsQuery",
+            "PoolsReply");
 
     @TempDir
     private Path made = Path.of("");
