@@ -47,7 +47,10 @@ enum Correction {
             "boundChunks"),
 
     /** What the preview of a drain concludes from them. */
-    DRAIN_BY_TARGETS("0.3", Opening.AUTO, "drain", "busiestBytes", "fullestAfterPpm");
+    DRAIN_BY_TARGETS("0.3", Opening.AUTO, "drain", "busiestBytes", "fullestAfterPpm"),
+
+    /** Lease owners were ranked without their running sinks. */
+    ORDER_OF_LEASE_OWNERS("0.3", Opening.AUTO, "leaseOwner", "ranked");
 
     private final String lastWrong;
     private final Opening since;

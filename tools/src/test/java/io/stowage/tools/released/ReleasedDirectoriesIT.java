@@ -79,9 +79,6 @@ class ReleasedDirectoriesIT {
 
             // when
             servers.run(MORE);
-            if (opening == Opening.AUTO) {
-                servers.awaitNewestLevel();
-            }
             acknowledged = servers.ask(recording.questions());
             servers.kill();
         }

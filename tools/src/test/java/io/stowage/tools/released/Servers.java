@@ -45,6 +45,9 @@ final class Servers implements AutoCloseable {
             processes.add(ServerProcess.start(command.toArray(String[]::new)));
         }
         processes.forEach(process -> process.await(" cluster "));
+        if (opening == Opening.AUTO) {
+            awaitNewestLevel();
+        }
     }
 
     /** Data directories of a recording: its folder, or those of the members in it. */
@@ -61,7 +64,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** Members raise the level once all have agreed, which may be long after they answer. */
-    void awaitNewestLevel() {
+    private void awaitNewestLevel() {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
         while (Cli.parse(run("{\"command\":\"status\"}\n")).get("level").intValue() < RulesLevel.NEWEST) {
             if (System.nanoTime() - deadlineNs > 0) {
