@@ -89,6 +89,9 @@ Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabili
         .runningSinks(measured.runningSinks)
         .runningElevates(measured.runningElevates)
         .warning(measured.warning ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE);
+    const bool isBusy = measured.readIops != 0 || measured.writeIops != 0 || measured.readBytesPerSecond != 0 ||
+                        measured.writeBytesPerSecond != 0;
+    message.loadMeasured(measured.loadMeasured || isBusy ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE);
     putDisk(message, measured.disk);
     const std::int64_t correlationId = identity.writeTo(message.header());
     const int tierCount = (measured.capacity ? 1 : 0) + (measured.performance ? 1 : 0);

@@ -632,11 +632,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(143));
+            dimensions.blockLength(static_cast<std::uint16_t>(144));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 143;
+            m_blockLength = 144;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -650,7 +650,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 143;
+            return 144;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -2433,6 +2433,71 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *loadKnownMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "required";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t loadKnownId() SBE_NOEXCEPT
+        {
+            return 33;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t loadKnownSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool loadKnownInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= loadKnownSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t loadKnownEncodingOffset() SBE_NOEXCEPT
+        {
+            return 143;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t loadKnownEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t loadKnownRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 143, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD BooleanType::Value loadKnown() const
+        {
+            if (m_actingVersion < 4)
+            {
+                return BooleanType::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 143, sizeof(std::uint8_t));
+            return BooleanType::get((val));
+        }
+
+        Rows &loadKnown(const BooleanType::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 143, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -2544,6 +2609,10 @@ public:
             builder << ", ";
             builder << R"("stopping": )";
             builder << +writer.stopping();
+
+            builder << ", ";
+            builder << R"("loadKnown": )";
+            builder << '"' << writer.loadKnown() << '"';
 
             builder << '}';
 

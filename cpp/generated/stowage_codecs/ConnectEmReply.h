@@ -135,7 +135,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(105);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(113);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(204);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -193,7 +193,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(105);
+        return static_cast<std::uint16_t>(113);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1136,6 +1136,74 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *enabledChunkCapabilitiesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t enabledChunkCapabilitiesId() SBE_NOEXCEPT
+    {
+        return 14;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t enabledChunkCapabilitiesSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool enabledChunkCapabilitiesInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= enabledChunkCapabilitiesSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t enabledChunkCapabilitiesEncodingOffset() SBE_NOEXCEPT
+    {
+        return 105;
+    }
+
+    static SBE_CONSTEXPR std::uint64_t enabledChunkCapabilitiesNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT64;
+    }
+
+    static SBE_CONSTEXPR std::uint64_t enabledChunkCapabilitiesMinValue() SBE_NOEXCEPT
+    {
+        return UINT64_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint64_t enabledChunkCapabilitiesMaxValue() SBE_NOEXCEPT
+    {
+        return UINT64_C(0xfffffffffffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t enabledChunkCapabilitiesEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::uint64_t enabledChunkCapabilities() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return UINT64_C(0xffffffffffffffff);
+        }
+
+        std::uint64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 105, sizeof(std::uint64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ConnectEmReply &enabledChunkCapabilities(const std::uint64_t value) SBE_NOEXCEPT
+    {
+        std::uint64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 105, &val, sizeof(std::uint64_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const ConnectEmReply &_writer)
@@ -1203,6 +1271,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("expiredReposition": )";
     builder << +writer.expiredReposition();
+
+    builder << ", ";
+    builder << R"("enabledChunkCapabilities": )";
+    builder << +writer.enabledChunkCapabilities();
 
     builder << '}';
 

@@ -135,7 +135,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(134);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(135);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(32);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(4);
@@ -193,7 +193,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(134);
+        return static_cast<std::uint16_t>(135);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -2018,6 +2018,71 @@ public:
     }
     #endif
 
+    SBE_NODISCARD static const char *loadMeasuredMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t loadMeasuredId() SBE_NOEXCEPT
+    {
+        return 34;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t loadMeasuredSinceVersion() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD bool loadMeasuredInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= loadMeasuredSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t loadMeasuredEncodingOffset() SBE_NOEXCEPT
+    {
+        return 134;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t loadMeasuredEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t loadMeasuredRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 4)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 134, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value loadMeasured() const
+    {
+        if (m_actingVersion < 4)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 134, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    KeepAlive &loadMeasured(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 134, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
     class Tiers
     {
     private:
@@ -3084,6 +3149,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << R"("diskName": )";
     builder << '"' <<
         writer.getDiskNameAsJsonEscapedString().c_str() << '"';
+
+    builder << ", ";
+    builder << R"("loadMeasured": )";
+    builder << '"' << writer.loadMeasured() << '"';
 
     builder << ", ";
     {

@@ -83,6 +83,7 @@ struct Measurement {
     std::uint32_t writeIops = 0;
     std::uint64_t readBytesPerSecond = 0;
     std::uint64_t writeBytesPerSecond = 0;
+    bool loadMeasured = false;  ///< The four figures above are measured: if all are zero, the chunk is idle.
     std::uint16_t runningRecovers = 0;
     std::uint16_t runningMigrates = 0;
     std::uint16_t runningSinks = 0;

@@ -188,6 +188,7 @@
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
       <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
       <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Found: ms until then; negative: since">14</validValue>
+      <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -603,6 +604,7 @@
     <field name="diskSpareUsedPercent" id="31" type="uint8" sinceVersion="3" description="100 less the spare that is left"/>
     <field name="diskWearPercent" id="32" type="uint8" sinceVersion="3" description="Share of the rated endurance that is used; may exceed 100"/>
     <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="What the node calls the disk, as in nvme3n1"/>
+    <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="It measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean not known"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -1036,6 +1038,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="ignoreLicence" id="4" type="BooleanType" sinceVersion="4" description="Answer as if the licence had not expired. Otherwise newBytes, extentsOfTwo and extentsOfThree are 0 after its expiry"/>
   </sbe:message>
 
   <sbe:message name="MemberListQuery" id="164" description="Where the members of the cluster shall run, as set by SetMemberList">
@@ -1133,11 +1136,12 @@
     <field name="nodeMapVersion" id="6" type="int64" description="Node map version"/>
     <field name="extentBytes" id="7" type="uint64" description="Extent size, bytes"/>
     <field name="thinBlockBytes" id="8" type="uint64" description="Thin block, bytes"/>
-    <field name="enabledCapabilities" id="9" type="uint64" description="Bits of the enabled capabilities"/>
+    <field name="enabledCapabilities" id="9" type="uint64" description="Bits of the enabled capabilities of extent managers"/>
     <field name="reportWanted" id="10" type="BooleanType" description="A full report is wanted at once"/>
     <field name="repositions" id="11" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
     <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
     <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was unresponsive: those that still run must stop; 0: none"/>
+    <field name="enabledChunkCapabilities" id="14" type="uint64" sinceVersion="4" description="Bits of the enabled capabilities of chunks"/>
   </sbe:message>
 
   <sbe:message name="EmHeartbeatReply" id="205" description="Reply to EmHeartbeat: modes and quotas">
@@ -1157,6 +1161,7 @@
     <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
     <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
     <field name="modesVersion" id="26" type="int64" sinceVersion="4" description="Changes whenever the modes of a pool do, which PoolsReply lists; 0: below feature level 4"/>
+    <field name="enabledChunkCapabilities" id="27" type="uint64" sinceVersion="4" description="Bits of the enabled capabilities of chunks"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -1314,6 +1319,7 @@
       <field name="rack" id="30" type="uint32" sinceVersion="4" description="Domain id of its rack"/>
       <field name="brick" id="31" type="uint32" sinceVersion="4" description="Domain id of its brick; 0: none"/>
       <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks whose set has its node: bit n for check n. Check 0 is that of the stop lock"/>
+      <field name="loadKnown" id="33" type="BooleanType" sinceVersion="4" description="IOPS and bandwidth are current. If not, they are 0: the chunk is unresponsive or does not measure them"/>
     </group>
   </sbe:message>
 
@@ -1761,6 +1767,24 @@
   <sbe:message name="SafetyChanged" id="307" sinceVersion="4" description="To extent managers: list the chunks, count and send ReportSpread again. The topology, the reachable chunks or a stop check has changed">
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="safetyVersion" id="2" type="int64" description="Rises with each such change"/>
+  </sbe:message>
+
+  <sbe:message name="ChunkCapabilitiesEnabled" id="308" sinceVersion="4" description="To extent managers: a capability of chunks is now enabled">
+    <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
+    <field name="capabilities" id="2" type="uint64" description="Bits of all enabled capabilities of chunks"/>
+  </sbe:message>
+
+  <sbe:message name="MaintenanceChanged" id="309" sinceVersion="4" description="To the service manager and operators: the maintenance of a node has started, has ended, or has a new end time">
+    <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
+    <field name="until" id="2" type="int64" description="End, milliseconds of the log's clock; 0: none"/>
+    <field name="node" id="3" type="uint32" description="Node id"/>
+    <field name="on" id="4" type="BooleanType" description="The node is in maintenance"/>
+  </sbe:message>
+
+  <sbe:message name="TopologyStable" id="310" sinceVersion="4" description="To the service manager and operators: the topology has been unchanged for TOPOLOGY_STABLE_MS">
+    <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
+    <field name="topologyVersion" id="2" type="int64" description="Topology version"/>
+    <field name="nodeMapVersion" id="3" type="int64" description="Node map version"/>
   </sbe:message>
 
   <!-- Entries that the host itself writes into the log -->

@@ -90,6 +90,7 @@ final class ChunkFrames {
                 .writeIops(measured.writeIops())
                 .readBytesPerSecond(measured.readBytesPerSecond())
                 .writeBytesPerSecond(measured.writeBytesPerSecond())
+                .loadMeasured(measured.isLoadMeasured() ? BooleanType.TRUE : BooleanType.FALSE)
                 .runningRecovers(measured.runningRecovers())
                 .runningMigrates(measured.runningMigrates())
                 .runningSinks(measured.runningSinks())

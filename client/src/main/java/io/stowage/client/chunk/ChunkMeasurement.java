@@ -26,6 +26,7 @@ public final class ChunkMeasurement {
     private long writeIops;
     private long readBytesPerSecond;
     private long writeBytesPerSecond;
+    private boolean isLoadMeasured;
     private int runningRecovers;
     private int runningMigrates;
     private int runningSinks;
@@ -66,7 +67,7 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * How busy it is.
+     * Sets the I/O load. Without this call the load is shown as not known.
      *
      * @param reads               per second.
      * @param writes              per second.
@@ -80,6 +81,7 @@ public final class ChunkMeasurement {
         writeIops = writes;
         readBytesPerSecond = readBandwidthBytes;
         writeBytesPerSecond = writeBandwidthBytes;
+        isLoadMeasured = true;
         return this;
     }
 
@@ -212,6 +214,7 @@ public final class ChunkMeasurement {
         fenceEpoch = epoch;
         Arrays.fill(offered, false);
         load(0, 0, 0, 0);
+        isLoadMeasured = false;
         running(0, 0, 0, 0);
         disk("", 0, 0).smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0).link(0, 0).ioErrors(false);
         warning = false;
@@ -252,6 +255,10 @@ public final class ChunkMeasurement {
 
     long thinUsedPrioritizedBytes(final Tier tier) {
         return thinUsedPrioritizedBytes[tier.value()];
+    }
+
+    boolean isLoadMeasured() {
+        return isLoadMeasured;
     }
 
     long readIops() {

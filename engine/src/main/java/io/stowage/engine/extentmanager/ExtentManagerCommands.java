@@ -141,6 +141,7 @@ public final class ExtentManagerCommands {
                         cluster.level() >= RulesLevel.V0_2
                                 ? cluster.enabledEmCapabilities()
                                 : cluster.enabledCapabilities())
+                .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
                 .sessionTimeoutMs(silence.sessionTimeoutMs())
@@ -181,6 +182,7 @@ public final class ExtentManagerCommands {
                 .plan(shares.plan())
                 .modesVersion(modes.version())
                 .safetyVersion(safety.current())
+                .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))

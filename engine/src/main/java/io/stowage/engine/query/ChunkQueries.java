@@ -1,6 +1,7 @@
 package io.stowage.engine.query;
 
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksQueryDecoder;
 import io.stowage.codecs.ChunksReplyEncoder;
 import io.stowage.codecs.Health;
@@ -112,6 +113,7 @@ final class ChunkQueries {
                 .writeIops(Integer.toUnsignedLong(chunks.writeIops(chunk)))
                 .readBytesPerSecond(chunks.readBytesPerSecond(chunk))
                 .writeBytesPerSecond(chunks.writeBytesPerSecond(chunk))
+                .loadKnown(BooleanType.TRUE)
                 .running(chunks.runningCommands(chunk));
     }
 
