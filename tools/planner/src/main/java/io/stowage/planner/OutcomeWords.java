@@ -158,7 +158,7 @@ final class OutcomeWords {
 
     private String losable(final PoolFigures pool) {
         if (pool.room().allocatedBytes() == 0) {
-            return "nothing is stored";
+            return understood.lacksUsage() ? "not known" : "nothing is stored";
         }
         if (pool.worst().widest() == 1) {
             return "no second copy";

@@ -44,7 +44,10 @@ final class PoolWords {
         if (!survives.isEmpty()) {
             lines.add(Text.wrap("    survives  ", survives, width));
         }
-        lines.add(Text.wrap("    rebuild   ", rebuild(pool, words), width));
+        lines.add(Text.wrap(
+                "    rebuild   ",
+                understood.lacksUsage() ? "not known without the usage" : rebuild(pool, words),
+                width));
         lines.add(Text.wrap("    assumed   ", assumedSpread(room, words), width));
         final Undersized undersized = understood.undersized(room.name());
         if (undersized != null) {

@@ -173,9 +173,7 @@ public record Understood(
                 + ", " + words().disks(diskCount) + ", " + (isEstimated() ? "about " : "")
                 + Text.bytes(capacityBytes)
                 + (capacityBytes < 1e12 ? "" : String.format(Locale.ROOT, " (%,.1f TB)", capacityBytes / 1e12))
-                + (!disks.isEmpty() && disks.stream().allMatch(disk -> disk.usedBytes() == Disk.UNKNOWN)
-                        ? ", use not known"
-                        : ", " + Text.bytes(usedBytes) + " used");
+                + (lacksUsage() ? ", use not known" : ", " + Text.bytes(usedBytes) + " used");
         final List<String> lines = new ArrayList<>(List.of(Text.wrap("  ", summary, width)));
         notes.stream()
                 .filter(note -> !warnings.contains(note))
@@ -225,5 +223,10 @@ public record Understood(
 
     private static @Nullable String told(final String name) {
         return name.isEmpty() ? null : name;
+    }
+
+    /** Whether this is an inventory in which no disk has a usage, not even an estimated one. */
+    boolean lacksUsage() {
+        return !disks.isEmpty() && disks.stream().allMatch(disk -> disk.usedBytes() == Disk.UNKNOWN);
     }
 }

@@ -68,6 +68,16 @@ class TroubledClusterTest {
     }
 
     @Test
+    void shouldNotClaimThatNothingIsStoredWhereNoUsageIsKnown() {
+        final WhatIfPage unknown = ask("node,size\nn0,1TB\nb,1TB\nc,1TB\nd,1TB", LOSE_N0);
+        final WhatIfPage empty = ask("node,size,used\nn0,1TB,0%\nb,1TB,0%\nc,1TB,0%\nd,1TB,0%", LOSE_N0);
+
+        assertThat(text(unknown.today())).contains("rebuild not known").doesNotContain("nothing is stored");
+        assertThat(text(unknown)).contains("rebuild not known").doesNotContain("nothing is stored");
+        assertThat(text(empty.today())).contains("nothing is stored");
+    }
+
+    @Test
     void shouldRepeatWhatHdfsSaysOfItsBlocks() {
         final String report = Report.HDFS.of(Cluster.of(1, 2_000, 500, 500, 500, 500));
 
