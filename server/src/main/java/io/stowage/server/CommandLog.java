@@ -1,5 +1,8 @@
 package io.stowage.server;
 
+import org.jspecify.annotations.Nullable;
+import io.stowage.server.events.EventHistory;
+import io.stowage.server.events.EventRecorder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
@@ -18,6 +21,7 @@ import org.agrona.DirectBuffer;
 final class CommandLog implements JournalState, RequestBatch.Handler {
     private final JournalAppender appender;
     private final Engine engine;
+    private final EventRecorder recorder;
     private final LoopMeter meter;
     private final long neededBytes;
     private final DiskNotice disk;
@@ -28,11 +32,13 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     CommandLog(
             final JournalAppender appender,
             final Engine engine,
+            final @Nullable EventHistory events,
             final LoopMeter meter,
             final Path directory,
             final long neededBytes) {
         this.appender = appender;
         this.engine = engine;
+        this.recorder = new EventRecorder(engine, events);
         this.meter = meter;
         this.neededBytes = neededBytes;
         this.disk = new DiskNotice(engine, DiskNotice.ALONE, directory, neededBytes);
@@ -87,7 +93,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     @Override
     public void onCommand(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         position = LogPosition.after(position, length);
-        engine.onEntry(position, timestampMs, sessionId, buffer, offset, length, sink);
+        recorder.apply(position, timestampMs, sessionId, buffer, offset, length, sink);
     }
 
     @Override

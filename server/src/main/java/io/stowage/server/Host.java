@@ -66,6 +66,9 @@ public final class Host {
     public void openMonitoring() {
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
         keep(doors.start());
+        if (ctx.tlsEndpoint() != null) {
+            status.keepEvents();
+        }
         admin = AdminServer.open(ctx.admin(), status);
         if (admin != null) {
             keep(admin);
@@ -93,6 +96,7 @@ public final class Host {
         final TlsEndpoint endpoint = ctx.tlsEndpoint();
         if (endpoint != null) {
             final DoorHost behind = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
+            behind.events(status.events());
             final TlsDoor door = keep(TlsDoor.open(endpoint.address(), behind));
             doors.watch(door);
             status.tls(door);

@@ -1,5 +1,6 @@
 package io.stowage.server.admin;
 
+import io.stowage.server.events.EventHistory;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.door.TlsDoor;
 import java.util.UUID;
@@ -19,6 +20,7 @@ public final class HostStatus {
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable TlsDoor tls;
+    private volatile @Nullable EventHistory events;
 
     /** A host that begins to start. */
     public HostStatus() {}
@@ -72,6 +74,16 @@ public final class HostStatus {
     /** {@return the door for TLS; null: there is none} */
     public @Nullable TlsDoor tls() {
         return tls;
+    }
+
+    /** Has the engine's events kept. Before the engine starts. */
+    public void keepEvents() {
+        events = new EventHistory(EventHistory.CAPACITY);
+    }
+
+    /** {@return the recent events; null: none are kept} */
+    public @Nullable EventHistory events() {
+        return events;
     }
 
     /** The cluster that is served. */

@@ -1,5 +1,6 @@
 package io.stowage.server.door;
 
+import io.stowage.server.events.EventHistory;
 import io.aeron.Aeron;
 import io.stowage.client.SessionContext;
 import io.stowage.codecs.Role;
@@ -54,6 +55,7 @@ public final class DoorHost implements AutoCloseable {
     private final @Nullable ChunkWay chunks;
     private final ErrorHandler errors;
     private volatile int port;
+    private volatile @Nullable EventHistory events;
     private @Nullable Aeron aeron;
 
     /**
@@ -84,6 +86,15 @@ public final class DoorHost implements AutoCloseable {
 
     public UUID clusterId() {
         return clusterId;
+    }
+
+    public void events(final @Nullable EventHistory value) {
+        events = value;
+    }
+
+    /** The engine's recent events; null: none are kept. */
+    public @Nullable EventHistory events() {
+        return events;
     }
 
     /** Takes what is not a client's fault. */

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.service;
 
+import io.stowage.server.events.EventRecorder;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.cluster.client.ClusterException;
@@ -69,6 +70,7 @@ public final class StowageService implements ClusteredService {
 
     private final ClusterMemberContext ctx;
     private final Engine engine;
+    private final EventRecorder recorder;
     private final MemberJournal journal;
     private final MemberDisk disk;
     private final RulesUpgrade upgrade;
@@ -99,6 +101,7 @@ public final class StowageService implements ClusteredService {
             final ClusterMemberContext ctx, final Engine engine, final MemberJournal journal, final MemberHost host) {
         this.ctx = ctx;
         this.engine = engine;
+        this.recorder = new EventRecorder(engine, host.status().events());
         this.journal = journal;
         this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
@@ -505,7 +508,7 @@ public final class StowageService implements ClusteredService {
         meter.begin(System.nanoTime());
         journal.append(position, timestampMs, sessionId, buffer, offset, length);
         meter.journaled();
-        engine.onEntry(
+        recorder.apply(
                 position,
                 timestampMs,
                 sessionId,

@@ -1,0 +1,153 @@
+package io.stowage.server.events;
+
+import io.stowage.codecs.Role;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ring of the newest events, in the order of the log. One thread writes, without locks or allocation. Any thread reads, and checks afterwards that
+ * what it copied was not overwritten. A record without a frame is a marker, which only relates a position to its time.
+ *
+ * <pre>
+ *  0          8      16    20      22        24
+ *  | position | time | id  | role  | length  | frame ... |
+ * </pre>
+ */
+public final class EventHistory {
+    /** Records that a server keeps. */
+    public static final int CAPACITY = 16_384;
+
+    /** The longest event that fits a record, in bytes. */
+    public static final int MAX_FRAME_BYTES = 136;
+
+    /** The time of a cursor whose client does not know it. */
+    public static final long ANY_TIME = Long.MAX_VALUE;
+
+    private static final int TIME = 8;
+    private static final int ID = 16;
+    private static final int ROLE = 20;
+    private static final int LENGTH = 22;
+    private static final int FRAME = 24;
+    private static final int RECORD_BYTES = FRAME + MAX_FRAME_BYTES;
+
+    /** A restore takes longer than this, and ticks are more frequent. */
+    private static final long TIME_JUMP_MS = 2_000;
+
+    private final int capacity;
+    private final UnsafeBuffer ring;
+    private final AtomicLong count = new AtomicLong();
+    private final AtomicLong headPosition = new AtomicLong();
+    private final AtomicLong headTimeMs = new AtomicLong();
+
+    /** Index of the oldest valid record. It rises before that record is overwritten. */
+    private final AtomicLong oldest = new AtomicLong();
+
+    /** A point in the log. The time tells it from the same position in the log of a restored backup. */
+    public record Cursor(long position, long timeMs) {}
+
+    /** An event for the sessions of a role; {@code id} names one of them, and 0 all. */
+    public record Event(Cursor cause, Role role, int id, DirectBuffer frame) {}
+
+    /** All events after a cursor, up to and including those of {@code end}. */
+    public record Page(List<Event> events, Cursor end) {}
+
+    public EventHistory(final int capacity) {
+        this.capacity = capacity;
+        ring = new UnsafeBuffer(new byte[capacity * RECORD_BYTES]);
+    }
+
+    /** Starts an entry, given where the engine is before it. If that is not where the last entry ended, earlier events are dropped. */
+    void beginEntry(final long previousPosition, final long previousTimeMs, final long position, final long timeMs) {
+        final boolean isFirst = count.getPlain() == 0 || previousPosition != headPosition.getPlain();
+        if (isFirst) {
+            oldest.set(count.getPlain());
+            endEntry(previousPosition, previousTimeMs);
+            mark(previousPosition, previousTimeMs);
+        }
+        if (isFirst || timeMs < previousTimeMs || timeMs - previousTimeMs > TIME_JUMP_MS) {
+            mark(position, timeMs);
+        }
+    }
+
+    /** Makes the events of an entry visible, all at once. */
+    void endEntry(final long position, final long timeMs) {
+        headTimeMs.setRelease(timeMs);
+        headPosition.setRelease(position);
+    }
+
+    private void mark(final long position, final long timeMs) {
+        add(position, timeMs, Role.NULL_VAL, 0, ring, 0, 0);
+    }
+
+    void add(
+            final long position,
+            final long timeMs,
+            final Role role,
+            final int id,
+            final DirectBuffer frame,
+            final int offset,
+            final int length) {
+        final long index = count.getPlain();
+        final boolean fits = length <= MAX_FRAME_BYTES;
+        // Clients must resynchronise rather than miss an event that does not fit.
+        oldest.setRelease(fits ? Math.max(oldest.getPlain(), index - capacity + 1) : index);
+        VarHandle.storeStoreFence();
+        final int at = offsetOf(index);
+        ring.putLong(at, position);
+        ring.putLong(at + TIME, timeMs);
+        ring.putInt(at + ID, id);
+        ring.putShort(at + ROLE, role.value());
+        ring.putShort(at + LENGTH, (short) (fits ? length : 0));
+        ring.putBytes(at + FRAME, frame, offset, fits ? length : 0);
+        count.setRelease(index + 1);
+    }
+
+    /** The newest entry that was applied. */
+    public Cursor head() {
+        final long position = headPosition.getAcquire();
+        return new Cursor(position, headTimeMs.getAcquire());
+    }
+
+    /** The events after a cursor; null if some are no longer kept, or if the cursor is not of this log. */
+    public @Nullable Page after(final Cursor cursor) {
+        final Cursor head = head();
+        final long end = count.getAcquire();
+        if (cursor.position() > head.position()) {
+            return null;
+        }
+        if (end == 0) {
+            return new Page(List.of(), head);
+        }
+        final List<Event> newestFirst = new ArrayList<>();
+        final byte[] copy = new byte[RECORD_BYTES];
+        final UnsafeBuffer record = new UnsafeBuffer(copy);
+        for (long index = end - 1; index >= 0; index--) {
+            ring.getBytes(offsetOf(index), copy);
+            VarHandle.loadLoadFence();
+            if (index < oldest.getAcquire()) {
+                return null;
+            }
+            final Cursor cause = new Cursor(record.getLong(0), record.getLong(TIME));
+            if (cause.position() <= cursor.position()) {
+                // After a restore, the log has other entries up to the cursor, written later than the client read it.
+                return cause.timeMs() > cursor.timeMs() ? null : new Page(newestFirst.reversed(), head);
+            }
+            final byte[] frame = new byte[record.getShort(LENGTH)];
+            if (frame.length > 0 && cause.position() <= head.position()) {
+                record.getBytes(FRAME, frame);
+                newestFirst.add(
+                        new Event(cause, Role.get(record.getShort(ROLE)), record.getInt(ID), new UnsafeBuffer(frame)));
+            }
+        }
+        return null;
+    }
+
+    private int offsetOf(final long index) {
+        return (int) (index % capacity) * RECORD_BYTES;
+    }
+}

@@ -1,0 +1,5 @@
+/** The engine's recent events, kept for clients that have no session. */
+@NullMarked
+package io.stowage.server.events;
+
+import org.jspecify.annotations.NullMarked;
