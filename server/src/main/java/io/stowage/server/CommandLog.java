@@ -1,18 +1,18 @@
 package io.stowage.server;
 
-import org.jspecify.annotations.Nullable;
-import io.stowage.server.events.EventHistory;
-import io.stowage.server.events.EventRecorder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.admin.StateQueries;
+import io.stowage.server.events.EventHistory;
+import io.stowage.server.events.EventRecorder;
 import io.stowage.server.ingress.JournalState;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.JournalAppender;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Log, then apply, then answer: writes a batch into the journal, and only then gives it to the engine. Belongs to the server's

@@ -59,7 +59,12 @@ record RecoveredState(
             final HostEntries entries = new HostEntries();
             final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
             final CommandLog log = new CommandLog(
-                    appender, engine, status.events(), meter, ctx.directory(), ctx.journal().minFreeBytes());
+                    appender,
+                    engine,
+                    status.events(),
+                    meter,
+                    ctx.directory(),
+                    ctx.journal().minFreeBytes());
             final RequestBatch batch =
                     new RequestBatch(appender, ctx.epochClock(), engine.timestampMs(), ctx.maxBatchCommands());
             if (!engine.isStarted()) {

@@ -1,12 +1,12 @@
 package io.stowage.server.door;
 
-import io.stowage.server.events.EventHistory;
 import io.aeron.Aeron;
 import io.stowage.client.SessionContext;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
+import io.stowage.server.events.EventHistory;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;

@@ -104,7 +104,9 @@ class EventHistoryTest {
             final long from = Math.max(100, history.head().position() - 5);
             final Page page = history.after(at(from));
             if (page != null) {
-                assertThat(page.events().stream().mapToLong(event -> event.frame().getLong(0)).toArray())
+                assertThat(page.events().stream()
+                                .mapToLong(event -> event.frame().getLong(0))
+                                .toArray())
                         .isEqualTo(LongStream.rangeClosed(from + 1, page.end().position())
                                 .toArray());
             }

@@ -1,6 +1,5 @@
 package io.stowage.server.cluster.service;
 
-import io.stowage.server.events.EventRecorder;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.cluster.client.ClusterException;
@@ -41,6 +40,7 @@ import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.LogSession;
 import io.stowage.server.cluster.session.Principal;
+import io.stowage.server.events.EventRecorder;
 import io.stowage.server.ingress.RequestScreen;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.snapshot.SnapshotStore;
