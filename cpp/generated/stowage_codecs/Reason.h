@@ -123,6 +123,7 @@ public:
         LOCAL_NODE_UNAVAILABLE = static_cast<std::uint16_t>(92),
         LOCALITY_SUSPENDED = static_cast<std::uint16_t>(93),
         REPLICA_IS_LOCAL = static_cast<std::uint16_t>(94),
+        NO_MAJORITY = static_cast<std::uint16_t>(179),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
@@ -224,6 +225,7 @@ public:
             case static_cast<std::uint16_t>(92): return LOCAL_NODE_UNAVAILABLE;
             case static_cast<std::uint16_t>(93): return LOCALITY_SUSPENDED;
             case static_cast<std::uint16_t>(94): return REPLICA_IS_LOCAL;
+            case static_cast<std::uint16_t>(179): return NO_MAJORITY;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
@@ -327,6 +329,7 @@ public:
             case LOCAL_NODE_UNAVAILABLE: return "LOCAL_NODE_UNAVAILABLE";
             case LOCALITY_SUSPENDED: return "LOCALITY_SUSPENDED";
             case REPLICA_IS_LOCAL: return "REPLICA_IS_LOCAL";
+            case NO_MAJORITY: return "NO_MAJORITY";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
             case NULL_VALUE: return "NULL_VALUE";
         }

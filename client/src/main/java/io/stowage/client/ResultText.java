@@ -286,6 +286,8 @@ public final class ResultText {
                 "the host of member " + found
                         + " is neither a host name nor an address; specify one without a port, which cannot change";
             case NO_MEMBERS -> "this is a standalone server, which has no members; connect to a cluster";
+            case NO_MAJORITY ->
+                "no majority of the members is reachable from it; start the others, or check the network";
             case NOT_AVAILABLE -> "this version does not support the command yet; see the list of known limits";
             // A reason may be new; a test says which one lacks its line.
             default -> "the server gives reason " + reason + ", which this build cannot explain; upgrade the client";

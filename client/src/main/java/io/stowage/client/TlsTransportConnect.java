@@ -121,8 +121,12 @@ final class TlsTransportConnect implements TransportConnect {
             attempts.stream()
                     .filter(other -> other.text.equalsIgnoreCase(leader) && other.failure == null)
                     .forEach(other -> other.notBeforeNs = nowNs - 1);
+            final String noLeader = refusal.reason() == Reason.NO_MAJORITY
+                    ? ResultText.of(refusal.result(), refusal.reason(), 0, 0)
+                    : "it knows of no leader";
+            // A member that has just lost the leadership sends a sentence in place of an endpoint.
             giveUp(
-                    leader.isEmpty() ? "it knows of no leader" : "it is a follower of " + leader + "; list all members",
+                    leader.contains(":") ? "it is a follower of " + leader + "; list all members" : noLeader,
                     true,
                     nowNs);
         }

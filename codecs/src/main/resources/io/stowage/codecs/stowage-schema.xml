@@ -187,7 +187,9 @@
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
       <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
-      <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Found: ms until then; negative: since">14</validValue>
+      <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Subject: the member plus one; 0: the server that answers. Found: ms until then; negative: since">14</validValue>
+      <validValue name="CA_EXPIRES" sinceVersion="4" description="A CA of the TLS listener expires soon, or has expired. Subject and found: as for CERTIFICATE_ENDS">30</validValue>
+      <validValue name="RELOAD_FAILED" sinceVersion="4" description="Changed files cannot be loaded. Subject: as for CERTIFICATE_ENDS. Expected: 1 if they include the TLS files; found: 1 if they include the secrets">31</validValue>
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
@@ -337,6 +339,7 @@
       <validValue name="LOCAL_NODE_UNAVAILABLE" sinceVersion="4" description="The replica stays: the volume's node has one already, or has no chunk that can take it and stay at or below LOCALITY_LOAD_PPM">92</validValue>
       <validValue name="LOCALITY_SUSPENDED" sinceVersion="4" description="No locality move is granted in this tier of the pool at present: it is too full, more urgent copies come first, or moves are paused; ask again later">93</validValue>
       <validValue name="REPLICA_IS_LOCAL" sinceVersion="4" description="The replica stays: it is on its volume's node, and its chunk is not full enough to give it up; try another segment of the chunk">94</validValue>
+      <validValue name="NO_MAJORITY" sinceVersion="4" description="With NOT_LEADER: the member hears from too few others to elect a leader">179</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
@@ -959,6 +962,14 @@
       <field name="sender" id="4" type="uint32" description="Chunk that the session speaks for; 0: it has no id yet"/>
       <data name="frame" id="5" type="varDataEncoding" description="The message, its header first"/>
     </group>
+  </sbe:message>
+
+  <sbe:message name="MemberCredentialStatus" id="149" sinceVersion="4" description="What needs attention among the sender's certificates and secrets. No part of the state: it is repeated while it lasts">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="certificateExpiryMs" id="2" type="int64" description="Expiry of its certificate, ms since 1970; 0: not soon"/>
+    <field name="caExpiryMs" id="3" type="int64" description="Earliest expiry of its CAs, ms since 1970; 0: not soon"/>
+    <field name="tlsFailed" id="4" type="BooleanType" description="Whether its changed TLS files cannot be loaded"/>
+    <field name="secretsFailed" id="5" type="BooleanType" description="Whether its changed secrets file cannot be loaded"/>
   </sbe:message>
 
   <!-- Queries: answered from the state, never logged. Listings come in pages: ask again with after = next until next is 0. -->

@@ -4,10 +4,12 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.server.door.TlsDoor;
+import io.stowage.server.session.FileWatch;
 import io.stowage.server.session.Refusals.Lockout;
 import io.stowage.server.session.SessionContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -27,7 +29,7 @@ public final class DoorWatch implements AutoCloseable {
     private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** Less than what is left when certbot and cert-manager renew a certificate of 45 days. */
-    private static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
+    public static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
 
     private final SessionContext sessions;
     private final PeriodicTask task;
@@ -35,7 +37,8 @@ public final class DoorWatch implements AutoCloseable {
     private long nextAccountsNs = nextLogNs;
     private volatile int people;
     private volatile @Nullable TlsDoor tls;
-    private volatile long certificateLeftMs = Long.MAX_VALUE;
+    private volatile @Nullable FileWatch secrets;
+    private volatile CredentialStatus credentials = CredentialStatus.OK;
 
     DoorWatch(final SessionContext sessions, final ErrorHandler errorHandler) {
         this.sessions = sessions;
@@ -50,18 +53,36 @@ public final class DoorWatch implements AutoCloseable {
 
     void watch(final TlsDoor door) {
         tls = door;
-        lookAtCertificate();
+        lookAtCredentials();
     }
 
-    private void lookAtCertificate() {
+    void watch(final FileWatch secretsFile) {
+        secrets = secretsFile;
+    }
+
+    /** As of at most a second ago. Any thread. */
+    public CredentialStatus credentials() {
+        return credentials;
+    }
+
+    private synchronized void lookAtCredentials() {
         final TlsDoor door = tls;
-        if (door != null) {
-            certificateLeftMs = door.expiry().toEpochMilli() - System.currentTimeMillis();
-        }
+        final FileWatch secretsFile = secrets;
+        credentials = new CredentialStatus(
+                door == null ? 0 : ifSoon(door.expiry()),
+                door == null ? 0 : ifSoon(door.caExpiry()),
+                door != null && door.hasReloadFailed(),
+                secretsFile != null && secretsFile.hasFailed());
+    }
+
+    private static long ifSoon(final @Nullable Instant expiry) {
+        return expiry != null && expiry.toEpochMilli() - System.currentTimeMillis() < CERTIFICATE_NOTICE_MS
+                ? expiry.toEpochMilli()
+                : 0;
     }
 
     private void look() {
-        lookAtCertificate();
+        lookAtCredentials();
         final long nowNs = System.nanoTime();
         if (nowNs - nextLogNs >= 0 && logNews()) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
@@ -79,15 +100,18 @@ public final class DoorWatch implements AutoCloseable {
         return !lines.isEmpty();
     }
 
-    /** Adds what is wrong at the doors now. By the engine's thread, when an operator asks. */
+    /** Adds what is wrong at the doors of a standalone server now. By the engine's thread, when an operator asks. */
     public void tell(final Troubles troubles) {
+        tell(troubles, 0);
+    }
+
+    /** The same for a member, whose number plus one is the subject. */
+    public void tell(final Troubles troubles, final int subject) {
         // One person is whoever runs the server, under the own account or that of a service.
         if (people > 1 && sessions.secrets().isEmpty()) {
             troubles.add(TroubleKind.NO_SECRETS, 0).found = people;
         }
-        if (certificateLeftMs < CERTIFICATE_NOTICE_MS) {
-            troubles.add(TroubleKind.CERTIFICATE_ENDS, 0).found = certificateLeftMs;
-        }
+        credentials.addTo(troubles, subject);
         for (final Lockout lockout : sessions.refusals().lockouts()) {
             final Trouble trouble = troubles.add(TroubleKind.SECRET_REFUSED, lockout.sender());
             trouble.reason = lockout.reason();

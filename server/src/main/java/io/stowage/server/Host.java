@@ -39,6 +39,7 @@ public final class Host {
         this.ctx = ctx;
         this.errors = new ErrorRelay(ctx.errorHandler());
         this.doors = new DoorWatch(ctx.sessions(), errors);
+        status.reloadFailsWhen(() -> doors.credentials().hasReloadFailed());
     }
 
     /** Has an assembly built on a new host; where that fails, closes what it has opened so far. */
@@ -79,7 +80,8 @@ public final class Host {
     public void watchSecrets() {
         final Path file = ctx.sessions().secretsFile();
         if (file != null) {
-            keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets));
+            doors.watch(
+                    keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets)));
         }
     }
 

@@ -431,6 +431,37 @@ class HttpsDoorTest {
     }
 
     @Test
+    void shouldSayNoMajorityWhereTheLeadershipEndsDuringARequest() {
+        final AtomicInteger asked = new AtomicInteger();
+        final DoorHost.Leadership deposed = new DoorHost.Leadership() {
+            @Override
+            public boolean isLeading() {
+                return asked.getAndIncrement() == 0;
+            }
+
+            @Override
+            public int leaderMember() {
+                return -1;
+            }
+
+            @Override
+            public boolean lacksMajority() {
+                return true;
+            }
+
+            @Override
+            public String doorOf(final int member, final int ownPort) {
+                return "";
+            }
+        };
+        // With another cluster's id, the listener gets no session with its server.
+        server.replace(host -> new HttpsDoor(
+                new DoorHost(host.context(), new UUID(7, 7), "aeron:ipc", deposed, null, host.errors()), ""));
+
+        assertThat(connect().get("/v1/status", manager).complaint()).startsWith("503 no majority");
+    }
+
+    @Test
     void shouldReserveOnceWhereAConnectionIsCut() {
         final String key = "Idempotency-Key: cut";
         final String line = reserve(13, 1, 1);

@@ -120,6 +120,44 @@ class TlsCommandsTest {
     }
 
     @Test
+    void shouldWarnBeforeItsOwnCertificateExpires() {
+        other.openssl(
+                "req -x509 -key %1$s/ada.key -days 2 -subj /OU=operator/CN=ada -CA %1$s/ca.crt -CAkey %1$s/ca.key -out brief.crt"
+                        .formatted(data));
+        final Cli.Result health = run(
+                "health",
+                "--connect",
+                door,
+                "--tls-cert",
+                other.ca().resolveSibling("brief.crt").toString(),
+                "--tls-key",
+                data.resolve("ada.key").toString());
+
+        assertThat(health.complaint(ExitCode.OK)).contains("warning: the client certificate", "brief.crt expires in ");
+        assertThat(asAda("health").err()).isEmpty();
+    }
+
+    @Test
+    void shouldSayThatThePortNeedsTls() {
+        final String directory = elsewhere.toString();
+        assertThat(run("pool", "list", "--connect", door).complaint(ExitCode.FAILED))
+                .contains(door + ": this port needs --tls");
+        assertThat(Cli.run("pool", "list", "--connect", "cluster:0=" + door, "--timeout", "1", "--dir", directory)
+                        .complaint(ExitCode.FAILED))
+                .contains("this port needs --tls");
+        assertThat(run("pool", "list", "--connect", door + ',' + door).complaint(ExitCode.FAILED))
+                .contains("--tls");
+        // The admin listener accepts TCP connections too.
+        assertThat(run(
+                                "pool",
+                                "list",
+                                "--connect",
+                                URI.create(server.adminUrl()).getAuthority())
+                        .complaint(ExitCode.FAILED))
+                .contains("no server listens");
+    }
+
+    @Test
     void shouldTakeTheServerAsPeopleWriteIt() {
         final String secrets = data.resolve("secrets.operator").toString();
         final String dead = "localhost:" + FreePorts.inARow(1);

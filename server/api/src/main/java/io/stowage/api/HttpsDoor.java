@@ -3,6 +3,7 @@ package io.stowage.api;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.server.door.Caller;
@@ -35,7 +36,7 @@ public final class HttpsDoor implements HttpsSide {
     private final ClusterRequests cluster;
 
     /** A request that was let in, and has a place until that is left. */
-    record Admitted(List<Role> roles, RequestHead head, Share.Place place) {}
+    record Admitted(List<Role> roles, RequestHead head, String target, Share.Place place) {}
 
     /** The configuration is the text of the server's settings, which a backup includes. */
     public HttpsDoor(final DoorHost host, final String configuration) {
@@ -83,6 +84,7 @@ public final class HttpsDoor implements HttpsSide {
         return new Admitted(
                 roles,
                 head,
+                request.uri(),
                 shares.computeIfAbsent(roles.getFirst(), role -> new Share(limits))
                         .enter());
     }
@@ -95,6 +97,8 @@ public final class HttpsDoor implements HttpsSide {
                                 ? requests.answer(request.roles(), request.head(), body, request.place())
                                 : cluster.answer(route, request.roles(), request.head(), request.place()),
                         threads)
+                .thenApply(answer ->
+                        isOfLostLeadership(answer) ? toLeader(request.target()).answer() : answer)
                 .exceptionally(failure -> {
                     host.errors().onError(failure);
                     return Refused.unknown("the request failed inside the server; see the server's log")
@@ -102,9 +106,21 @@ public final class HttpsDoor implements HttpsSide {
                 });
     }
 
+    /** Nothing was done, and the reason that it gives, such as a session that could not be opened, would mislead. */
+    private boolean isOfLostLeadership(final Answer answer) {
+        return answer.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE) && !host.isLeading();
+    }
+
     private Refused toLeader(final String target) {
         final int leader = host.leaderMember();
         final String door = leader < 0 ? "" : host.doorOf(leader);
+        if (door.isEmpty() && host.lacksMajority()) {
+            final ObjectNode line = Answer.line(
+                            ResultCode.NOT_LEADER.name(),
+                            "no majority of the members is reachable from this one; start the others, or check the network")
+                    .put("reason", Reason.NO_MAJORITY.name());
+            return new Refused(Answer.of(HttpResponseStatus.SERVICE_UNAVAILABLE, line));
+        }
         if (door.isEmpty()) {
             return new Refused(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,

@@ -13,6 +13,7 @@ import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.door.TlsDoor;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -47,6 +48,9 @@ final class HostMetrics {
             page.add(Metrics.TLS_CONNECTIONS, tls == null ? 0 : tls.connectionCount());
             page.add(Metrics.TLS_REFUSED, tls == null ? 0 : (double) tls.refusedCount());
             page.add(Metrics.TLS_EXPIRY, tls == null ? 0 : (double) tls.expiry().getEpochSecond());
+            final Instant caExpiry = tls == null ? null : tls.caExpiry();
+            page.add(Metrics.TLS_CA_EXPIRY, caExpiry == null ? 0 : (double) caExpiry.getEpochSecond());
+            page.add(Metrics.RELOAD_FAILED, status.hasReloadFailed() ? 1 : 0);
             if (counters != null) {
                 addCounters(page, counters);
             }

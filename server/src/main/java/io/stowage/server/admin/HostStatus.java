@@ -15,6 +15,7 @@ public final class HostStatus {
     private final LatencyHistogram batchTimes = new LatencyHistogram();
     private volatile Supplier<String> obstacle = () -> "the start";
     private volatile Supplier<@Nullable Throwable> failure = () -> null;
+    private volatile BooleanSupplier hasReloadFailed = () -> false;
     private volatile BooleanSupplier isLeading = () -> false;
     private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
@@ -64,6 +65,15 @@ public final class HostStatus {
 
     long overflowCount() {
         return overflowCount.getAsLong();
+    }
+
+    /** Whether changed certificates or secrets cannot be loaded; asked when the metrics are read. */
+    public void reloadFailsWhen(final BooleanSupplier value) {
+        hasReloadFailed = value;
+    }
+
+    boolean hasReloadFailed() {
+        return hasReloadFailed.getAsBoolean();
     }
 
     /** The door for TLS, once it is open. */

@@ -39,6 +39,16 @@ public final class Metrics {
             "stowage_tls_certificate_expiry_timestamp_seconds",
             "expiry of this server's certificate, in seconds since 1970; 0 without a TLS listener");
 
+    static final Metric TLS_CA_EXPIRY = host(
+            Metric.Type.GAUGE,
+            "stowage_tls_ca_expiry_timestamp_seconds",
+            "earliest expiry of the CAs in `tls.client-ca` and of this server's own CA in `ca.crt`, in seconds since 1970; 0 without any");
+
+    static final Metric RELOAD_FAILED = host(
+            Metric.Type.GAUGE,
+            "stowage_reload_failed",
+            "1 while changed TLS files or secrets cannot be loaded, so that the previous ones are in use; otherwise 0");
+
     /** Latency. */
     public static final Metric BATCH_TIME = host(
             Metric.Type.HISTOGRAM,

@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.naming.NamingException;
@@ -25,6 +26,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +39,14 @@ final class Certificates implements AutoCloseable {
     private static final int CACHED_SESSIONS = 64;
 
     private final TlsFiles files;
+
+    /** Where commands look for the CA. It is optional, and only its expiry matters here. */
+    private final Path issuerFile;
+
     private final FileWatch watch;
     private volatile SSLContext context;
     private volatile Instant expiry = Instant.EPOCH;
+    private volatile @Nullable Instant caExpiry;
 
     /** @throws ServerException if the files cannot be used. */
     Certificates(final ListenerSettings ctx) {
@@ -48,8 +55,10 @@ final class Certificates implements AutoCloseable {
                 authorities.isEmpty() ? null : file(ctx, Key.TLS_CLIENT_CA),
                 file(ctx, Key.TLS_CERTIFICATE),
                 file(ctx, Key.TLS_KEY));
-        final List<Path> watched = Stream.of(files.ca(), files.certificate(), files.key())
+        issuerFile = ctx.directory().resolve("ca.crt");
+        final List<Path> watched = Stream.of(files.ca(), files.certificate(), files.key(), issuerFile)
                 .filter(Objects::nonNull)
+                .distinct()
                 .toList();
         watch = new FileWatch("stowage-tls-files", watched, true, this::readAgain);
         try {
@@ -67,6 +76,16 @@ final class Certificates implements AutoCloseable {
     /** When the first of the door's own certificates ends. */
     Instant expiry() {
         return expiry;
+    }
+
+    /** The earliest expiry among the CAs for clients and the CA of the listener's certificate; null if none is known. */
+    @Nullable
+    Instant caExpiry() {
+        return caExpiry;
+    }
+
+    boolean hasReloadFailed() {
+        return watch.hasFailed();
     }
 
     SSLEngine newEngine() {
@@ -111,11 +130,30 @@ final class Certificates implements AutoCloseable {
     private SSLContext read() {
         final SSLContext read = files.read();
         read.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        expiry = files.chain().stream()
-                .map(Certificates::endOf)
+        final List<X509Certificate> chain = files.chain();
+        final Stream<Instant> ofClients = certificatesIn(files.ca()).stream().map(Certificates::endOf);
+        caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
                 .min(Instant::compareTo)
-                .orElseThrow();
+                .orElse(null);
+        expiry = chain.stream().map(Certificates::endOf).min(Instant::compareTo).orElseThrow();
         return read;
+    }
+
+    /** A bundle may hold a CA in several editions, of which one valid is enough. */
+    private Optional<Instant> issuerExpiry(final X509Certificate issued) {
+        try {
+            return certificatesIn(issuerFile).stream()
+                    .filter(ca ->
+                            !ca.equals(issued) && ca.getSubjectX500Principal().equals(issued.getIssuerX500Principal()))
+                    .map(Certificates::endOf)
+                    .max(Instant::compareTo);
+        } catch (final StowageException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<X509Certificate> certificatesIn(final @Nullable Path file) {
+        return new TlsFiles(null, file, null).chain();
     }
 
     @SuppressWarnings("JavaUtilDate") // A certificate tells no other.
@@ -124,12 +162,8 @@ final class Certificates implements AutoCloseable {
     }
 
     private void readAgain() {
-        try {
-            context = read();
-            LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
-        } catch (final StowageException unusable) {
-            LOGGER.warn("{}; the previous certificates remain in use", unusable.getMessage());
-        }
+        context = read();
+        LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
     }
 
     @Override

@@ -38,8 +38,13 @@ public final class DoorHost implements AutoCloseable {
         /** Whether this host does. Asked in every turn of the door. */
         boolean isLeading();
 
-        /** The member that does; -1: none is known, or this is no cluster. */
+        /** The member that does; -1: none is known or heard, or this is no cluster. */
         int leaderMember();
+
+        /** Whether this member is known to hear too few others to elect a leader. */
+        default boolean lacksMajority() {
+            return false;
+        }
 
         /** Host and port of another member's door; empty where the member is none, or this one. */
         String doorOf(int member, int ownPort);
@@ -110,6 +115,11 @@ public final class DoorHost implements AutoCloseable {
     /** -1: none is known, or this is no cluster. */
     public int leaderMember() {
         return leadership.leaderMember();
+    }
+
+    /** Whether this member is known to hear too few others to elect a leader. */
+    public boolean lacksMajority() {
+        return leadership.lacksMajority();
     }
 
     /** Host and port of another member's door; empty where the member is none, or this one. */

@@ -97,8 +97,9 @@ final class FrameHandshakes {
     }
 
     private void sendOn(final DoorSession session) {
-        session.connection.end(
-                session, new Refusal(ResultCode.NOT_LEADER, Reason.NONE, host.doorOf(host.leaderMember())));
+        // Clients read any detail as the leader's endpoint.
+        final Reason reason = host.lacksMajority() ? Reason.NO_MAJORITY : Reason.NONE;
+        session.connection.end(session, new Refusal(ResultCode.NOT_LEADER, reason, host.doorOf(host.leaderMember())));
     }
 
     private static boolean isLocal(final Caller caller) {

@@ -127,6 +127,16 @@ public final class TlsDoor implements AutoCloseable {
         return certificates.expiry();
     }
 
+    /** The earliest expiry of its CAs; null if none is known. */
+    public @Nullable Instant caExpiry() {
+        return certificates.caExpiry();
+    }
+
+    /** Whether its files have changed and cannot be loaded. */
+    public boolean hasReloadFailed() {
+        return certificates.hasReloadFailed();
+    }
+
     private void bind(final InetSocketAddress address) {
         final ChannelFuture bound = new ServerBootstrap()
                 .group(loop)

@@ -52,7 +52,7 @@ public record Diagnosis(List<Finding> findings) {
         RestoreFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
-        DoorFindings.addCertificate(findings, seen.troubles());
+        CredentialFindings.add(findings, seen.troubles());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
         SpreadFindings.add(findings, seen.safety());

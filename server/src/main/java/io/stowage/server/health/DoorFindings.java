@@ -30,19 +30,6 @@ final class DoorFindings {
         }
     }
 
-    static void addCertificate(final List<Finding> findings, final List<TroubleRow> troubles) {
-        troubles.stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.CERTIFICATE_ENDS)
-                .forEach(trouble -> findings.add(Finding.of(
-                        HealthCode.CERTIFICATE_ENDS,
-                        trouble.found() < 0
-                                ? "the server's certificate expired " + Figures.duration(-trouble.found())
-                                        + " ago: no client can connect over TLS"
-                                : "the server's certificate expires in " + Figures.duration(trouble.found())
-                                        + ": then no client can connect over TLS",
-                        List.of())));
-    }
-
     private static Concern client(final TroubleRow trouble) {
         final Role role = Role.get((short) trouble.expected());
         return new Concern(

@@ -75,4 +75,9 @@ public class Figures {
     public static String address(final String ip, final int port) {
         return new HostPort(ip, port).toString();
     }
+
+    /** As in {@code expires in 3 d 2 h}, or for a negative time {@code expired 5 s ago}. */
+    public static String expiry(final long leftMs) {
+        return leftMs < 0 ? "expired " + duration(-leftMs) + " ago" : "expires in " + duration(leftMs);
+    }
 }

@@ -42,8 +42,20 @@ public enum HealthCode {
 
     /** Clients over TLS are about to be locked out. */
     CERTIFICATE_ENDS(
-            "The certificate of the [TLS](../operating/tls.md) listener expires within ten days, or has expired. In a cluster, only the leader's is checked.",
+            "The [TLS](../operating/tls.md) certificate of the server or of any member expires within ten days, or has expired.",
             "replace the files named by tls.certificate and tls.key on each member; no restart is needed",
+            Level.WARN),
+
+    /** All certificates of a CA are about to become invalid. */
+    CA_EXPIRES(
+            "A CA expires within ten days, or has expired: one in `tls.client-ca`, or the one in the data directory's `ca.crt` that issued the server's certificate.",
+            "rotate the CA as docs/operating/tls.md describes, and remove the old one from the files",
+            Level.WARN),
+
+    /** Old certificates or secrets are still in use. */
+    RELOAD_FAILED(
+            "The TLS files or the secrets file of the server or of a member have changed, and cannot be loaded. The previous contents remain in use, and a restart may fail.",
+            "find the cause in that server's log, and repair the file or its permissions; it is retried every second",
             Level.WARN),
 
     /** An empty cluster. */

@@ -122,7 +122,9 @@ public record Observation(
     private static boolean needsNoNames(final TroubleRow trouble) {
         return trouble.kind() == TroubleKind.SECRET_REFUSED
                 || trouble.kind() == TroubleKind.NO_SECRETS
-                || trouble.kind() == TroubleKind.CERTIFICATE_ENDS;
+                || trouble.kind() == TroubleKind.CERTIFICATE_ENDS
+                || trouble.kind() == TroubleKind.CA_EXPIRES
+                || trouble.kind() == TroubleKind.RELOAD_FAILED;
     }
 
     /** Whether not even an extent of two replicas fits, where there are nodes for one. */

@@ -6,6 +6,7 @@ import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.MemberControlDecoder;
+import io.stowage.codecs.MemberCredentialStatusDecoder;
 import io.stowage.codecs.MemberStateHashDecoder;
 import io.stowage.codecs.RaiseMembersDecoder;
 import io.stowage.codecs.RegisterChunkDecoder;
@@ -30,7 +31,7 @@ import java.util.function.IntPredicate;
  * <tr><td>SERVICE_MANAGER</td><td>SetLicence, CheckStop without the lock; SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
  * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
- * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, in a cluster</td><td>none</td></tr>
+ * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, MemberCredentialStatus, in a cluster</td><td>none</td></tr>
  * </table>
  */
 public final class Authorisation {
@@ -61,7 +62,10 @@ public final class Authorisation {
     private static final int[] ABOUT_MEMBERS = {SetMemberListDecoder.TEMPLATE_ID};
 
     private static final int[] OF_MEMBERS = {
-        MemberStateHashDecoder.TEMPLATE_ID, RaiseMembersDecoder.TEMPLATE_ID, ChunkFramesDecoder.TEMPLATE_ID
+        MemberStateHashDecoder.TEMPLATE_ID,
+        RaiseMembersDecoder.TEMPLATE_ID,
+        ChunkFramesDecoder.TEMPLATE_ID,
+        MemberCredentialStatusDecoder.TEMPLATE_ID
     };
 
     /** Not for chunks: their machines are many, and need to know of nothing but their own space. */

@@ -4,52 +4,40 @@ import io.stowage.server.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells when some files that belong together were written anew, and all are there. A thread of its own, which sleeps. */
+/** Reloads files that belong together when they change, and retries a failed load every second. It has its own thread. */
 public final class FileWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(FileWatch.class);
     private static final long LOOK_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
+    private static final Map<String, Object> MISSING = Map.of();
 
     private final List<Path> files;
     private final Runnable reader;
     private final PeriodicTask task;
-    private List<Version> read;
-    private List<Version> seen;
 
-    /** By which a file that was written anew is known. */
-    private record Version(
-            long size, long modifiedNs, @Nullable Object key) {
-        private static final Version MISSING = new Version(-1, 0, null);
-
-        private static Version of(final Path file) {
-            try {
-                final BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-                return new Version(found.size(), found.lastModifiedTime().to(TimeUnit.NANOSECONDS), found.fileKey());
-            } catch (final IOException notThere) {
-                return MISSING;
-            }
-        }
-    }
+    private List<Map<String, Object>> loaded;
+    private List<Map<String, Object>> seen;
+    private volatile @Nullable String failure;
 
     /**
      * Not started yet.
      *
-     * @param isRead whether they are read as they are now; else as soon as they are there.
-     * @param reader run on the thread of the watch, each time that they have changed.
+     * @param isRead whether they are loaded as they are now; else as soon as one exists.
+     * @param reader loads them on the thread of the watch, or throws an exception whose message says why it cannot.
      */
     public FileWatch(final String threadName, final List<Path> files, final boolean isRead, final Runnable reader) {
         this.files = files;
         this.reader = reader;
-        this.task = new PeriodicTask(threadName, LOOK_INTERVAL_MS, this::look, this::onError);
-        this.read = isRead ? versions() : List.of();
-        this.seen = read;
+        this.task = new PeriodicTask(threadName, LOOK_INTERVAL_MS, this::look, this::onFailure);
+        this.loaded = isRead ? versions() : Collections.nCopies(files.size(), MISSING);
+        this.seen = loaded;
     }
 
     /** Starts the thread. Once. */
@@ -58,23 +46,47 @@ public final class FileWatch implements AutoCloseable {
         return this;
     }
 
-    private List<Version> versions() {
-        return files.stream().map(Version::of).toList();
+    /** Whether the files have changed and cannot be loaded, so that their previous contents are in use. Any thread. */
+    public boolean hasFailed() {
+        return failure != null;
+    }
+
+    private List<Map<String, Object>> versions() {
+        return files.stream().map(FileWatch::version).toList();
+    }
+
+    /** Mode and owner count too: a file that has become unreadable would stop the next start. */
+    private static Map<String, Object> version(final Path file) {
+        final boolean isUnix =
+                file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        try {
+            return Files.readAttributes(
+                    file, isUnix ? "unix:size,lastModifiedTime,fileKey,mode,uid,gid" : "size,lastModifiedTime,fileKey");
+        } catch (final IOException notThere) {
+            return MISSING;
+        }
     }
 
     /** What has changed since the last look may be half written: it is read once it stays as it is. */
     private void look() {
-        final List<Version> now = versions();
+        final List<Map<String, Object>> now = versions();
         final boolean isSettled = now.equals(seen);
         seen = now;
-        if (isSettled && !now.contains(Version.MISSING) && !now.equals(read)) {
-            read = now;
-            reader.run();
+        if (isSettled) {
+            if (!now.equals(loaded)) {
+                reader.run();
+                loaded = now;
+            }
+            failure = null;
         }
     }
 
-    private void onError(final Throwable error) {
-        LOGGER.error("{} cannot be reloaded; its previous contents remain in use", files, error);
+    private void onFailure(final Throwable error) {
+        final String why = error.getMessage() == null ? error.toString() : error.getMessage();
+        if (!why.equals(failure)) {
+            LOGGER.warn("{}; the previous contents of {} remain in use, and loading is retried", why, files);
+        }
+        failure = why;
     }
 
     /** Ends the watch, and waits for its thread. */

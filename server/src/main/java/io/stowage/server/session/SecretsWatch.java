@@ -1,6 +1,5 @@
 package io.stowage.server.session;
 
-import io.stowage.server.ServerException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,12 +27,8 @@ public final class SecretsWatch {
     }
 
     private static void read(final Path file, final Consumer<Secrets> taker) {
-        try {
-            final Secrets secrets = SecretsFile.read(file);
-            taker.accept(secrets);
-            LOGGER.info("the secrets in {} have changed and were reloaded: {}", file, secrets);
-        } catch (final ServerException e) {
-            LOGGER.warn("{}; the previous secrets remain in use", e.getMessage());
-        }
+        final Secrets secrets = SecretsFile.read(file);
+        taker.accept(secrets);
+        LOGGER.info("the secrets in {} have changed and were reloaded: {}", file, secrets);
     }
 }

@@ -17,6 +17,7 @@ import io.stowage.server.RawTlsClient;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -76,12 +77,7 @@ class ClusterTlsTest {
             final List<Integer> ids = chunks.ids();
             final int leader = cluster.awaitLeader().memberId();
             final ClusterMember follower = cluster.member((leader + 1) % MEMBERS);
-            try (RawTlsClient client = new RawTlsClient(trusting.read(), follower.tlsPort())) {
-                final SessionEventDecoder verdict = client.open(TestCluster.CLUSTER, Role.OPERATOR, 0, new byte[32]);
-                assertThat(verdict.result()).isEqualTo(ResultCode.NOT_LEADER);
-                assertThat(verdict.leaderMember()).isEqualTo(leader);
-                assertThat(verdict.detail()).isEqualTo(doors.get(leader));
-            }
+            cluster.await(() -> redirectOf(follower, trusting).equals(leader + " " + doors.get(leader)), "no redirect");
 
             // when: it hands over, asked through its own door
             try (StowageClient operator = StowageClient.connect(sessions.apply(Role.OPERATOR))) {
@@ -100,6 +96,17 @@ class ClusterTlsTest {
             cluster.await(() -> cluster.member(leader).leaderMember() == second, "it does not follow");
             cluster.stop(second);
             assertServed(chunks, ids, sessions);
+        }
+    }
+
+    /** The leader and endpoint that a follower names: none while it misses heartbeats, as on a busy machine. */
+    private static String redirectOf(final ClusterMember follower, final TlsFiles trusting) {
+        try (RawTlsClient client = new RawTlsClient(trusting.read(), follower.tlsPort())) {
+            final SessionEventDecoder verdict = client.open(TestCluster.CLUSTER, Role.OPERATOR, 0, new byte[32]);
+            assertThat(verdict.result()).isEqualTo(ResultCode.NOT_LEADER);
+            return verdict.leaderMember() + " " + verdict.detail();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

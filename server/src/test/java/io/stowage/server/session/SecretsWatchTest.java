@@ -19,7 +19,7 @@ class SecretsWatchTest {
     private Path directory;
 
     @Test
-    void shouldReadTheNextSecretsAlsoWhereTheLastOnesFailed() throws IOException, InterruptedException {
+    void shouldRetryAFailedLoadOfAnUnchangedFile() throws IOException, InterruptedException {
         final Path file = directory.resolve("secrets");
         replace(file);
         try (FileWatch watch = SecretsWatch.start(file, true, secrets -> {
@@ -29,8 +29,6 @@ class SecretsWatchTest {
             assertThat(watch).isNotNull();
             replace(file);
             taken.take();
-
-            replace(file);
             taken.take();
         }
     }

@@ -31,7 +31,7 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.util.IPAddress;
 
 /** Reads and writes certificates and keys. */
-final class PemFiles {
+public final class PemFiles {
     private static final int LINE_LENGTH = 64;
 
     private PemFiles() {}
@@ -62,7 +62,7 @@ final class PemFiles {
     }
 
     @SuppressWarnings("JavaUtilDate") // X509Certificate offers no other type.
-    static Instant expiry(final X509Certificate certificate) {
+    public static Instant expiry(final X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
 

@@ -1,13 +1,17 @@
 package io.stowage.tools.health;
 
+import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.common.text.Look;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
+import io.stowage.server.DoorWatch;
 import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Figures;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Problem;
+import io.stowage.tools.certificates.PemFiles;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.OutputOptions;
@@ -68,8 +72,24 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
+        warnOfClientCertificate();
         output.show(() -> page(Diagnosis.inFull(observe(operator))), operator::poll);
         return check && level != Level.OK ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** It concerns this machine and not the cluster, so it is no finding. */
+    private void warnOfClientCertificate() {
+        final TlsFiles files = connection().tlsFiles();
+        if (files == null) {
+            return;
+        }
+        files.chain().stream()
+                .mapToLong(each -> PemFiles.expiry(each).toEpochMilli() - System.currentTimeMillis())
+                .filter(leftMs -> leftMs < DoorWatch.CERTIFICATE_NOTICE_MS)
+                .min()
+                .ifPresent(leftMs -> terminal()
+                        .error("warning: the client certificate " + files.certificate() + ' ' + Figures.expiry(leftMs)
+                                + "; renew it, and those of the agents and other clients"));
     }
 
     @Override

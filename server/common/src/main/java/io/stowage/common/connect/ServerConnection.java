@@ -146,6 +146,11 @@ public final class ServerConnection implements AutoCloseable {
         return tlsFiles != null;
     }
 
+    /** The files that it uses for TLS; null without TLS. */
+    public @Nullable TlsFiles tlsFiles() {
+        return tlsFiles;
+    }
+
     /** The HTTPS routes of the same servers; only if {@link #isTls}. */
     public ClusterApi api() {
         return new ClusterApi(
@@ -208,8 +213,10 @@ public final class ServerConnection implements AutoCloseable {
                     : new ToolException(said.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
         }
         final String message = failure.result() == ResultCode.NULL_VAL
-                ? "no answer from " + target.name() + " within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
-                        + " ms; check that it runs and can reach this machine, or raise --timeout"
+                ? TlsProbe.complaint(target.udpEndpoints())
+                        .orElse("no answer from " + target.name() + " within "
+                                + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
+                                + " ms; check that it runs and can reach this machine, or raise --timeout")
                 : target.name() + ": " + failure.getMessage();
         return failure.result() == ResultCode.NULL_VAL
                 ? new NoAnswerException(message, failure)

@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -124,12 +125,16 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
                     isDefault
                             ? "no server runs on " + directory + " or listens on " + endpoint
                                     + "; start one with 'stowage up', or name one with --connect HOST:PORT"
-                            : "no server listens on " + endpoint + "; start it, or check host and port");
+                            : TlsProbe.complaint(List.of(server))
+                                    .orElse("no server listens on " + endpoint + "; start it, or check host and port"));
         }
         return new Target("aeron:udp?endpoint=" + endpoint, null, endpoint, directory);
     }
 
     private static HostPort server(final String told) {
+        if (told.contains(",")) {
+            throw notAServer(told, "is a list, which needs --tls if these are TLS listeners");
+        }
         try {
             return HostPort.hasPort(told) ? HostPort.parse(told) : HostPort.parse(told, Protocol.DEFAULT_PORT);
         } catch (final IllegalArgumentException e) {
@@ -141,6 +146,16 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return new ToolException("'" + told + "' is not a server: it " + cause
                 + "; write ipc, HOST:PORT as in localhost:" + Protocol.DEFAULT_PORT
                 + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
+    }
+
+    /** The UDP endpoints that it names as HOST:PORT or as members. */
+    List<HostPort> udpEndpoints() {
+        if (ServerChannel.isCluster(channel)) {
+            return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1)).members().stream()
+                    .map(member -> HostPort.parse(member.ingress()))
+                    .toList();
+        }
+        return channel.equals("aeron:udp?endpoint=" + name) ? List.of(HostPort.parse(name)) : List.of();
     }
 
     /** A port of this machine that can be bound has no listener; of other machines nothing is known until they answer. */

@@ -3,6 +3,7 @@ package io.stowage.server.cluster.agreement;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.server.CredentialStatus;
 import io.stowage.server.PeriodicTask;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -89,6 +90,13 @@ public final class StateHashPublisher implements AutoCloseable {
     /** By the service's thread: all members agree to a level of the rules. */
     void raiseLevel(final int level) {
         say(session -> session.raiseLevel(level));
+    }
+
+    /** By the service's thread. Skipped while other messages wait, so that it never displaces a hash; the caller repeats it. */
+    void reportCredentials(final CredentialStatus status) {
+        if (untold.isEmpty()) {
+            say(session -> session.reportCredentials(status));
+        }
     }
 
     /** Whether this member has said it since it started, and not before: its log has all that it ever said. */

@@ -20,9 +20,17 @@ final class ElectionCounter implements AutoCloseable {
     private final CountersReader counters;
 
     ElectionCounter(final String aeronDirectory) {
-        mapping = IoUtil.mapExistingFile(CommonContext.newCncFile(aeronDirectory), CncFileDescriptor.CNC_FILE);
+        mapping = map(aeronDirectory);
+        counters = countersOf(mapping);
+    }
+
+    static MappedByteBuffer map(final String aeronDirectory) {
+        return IoUtil.mapExistingFile(CommonContext.newCncFile(aeronDirectory), CncFileDescriptor.CNC_FILE);
+    }
+
+    static CountersReader countersOf(final MappedByteBuffer mapping) {
         final DirectBuffer description = CncFileDescriptor.createMetaDataBuffer(mapping);
-        counters = new CountersReader(
+        return new CountersReader(
                 CncFileDescriptor.createCountersMetaDataBuffer(mapping, description),
                 CncFileDescriptor.createCountersValuesBuffer(mapping, description));
     }

@@ -1,9 +1,11 @@
 package io.stowage.server.cluster.service;
 
 import io.stowage.codecs.MemberControlDecoder;
+import io.stowage.codecs.MemberCredentialStatusDecoder;
 import io.stowage.codecs.MemberStateHashDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.agreement.CredentialReports;
 import io.stowage.server.cluster.agreement.StateHashes;
 import io.stowage.server.cluster.datagram.ChunkFeed;
 import io.stowage.server.cluster.leadership.LeadershipControl;
@@ -30,6 +32,7 @@ final class MemberCoordinator {
     private final ClusterReplies replies;
     private final LeadershipControl leadership;
     private final StateHashes hashes;
+    private final CredentialReports credentials;
     private final MemberMoves moves;
     private final @Nullable ChunkFeed chunkFeed;
 
@@ -45,6 +48,8 @@ final class MemberCoordinator {
         this.leadership =
                 new LeadershipControl(ctx.memberId(), host.handOver(), host.maintenance(), engine, sessions, replies);
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
+        this.credentials = new CredentialReports(ctx, host.doors(), host.hashPublisher(), engine, replies);
+        engine.troublesOfHost(credentials::addTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);
         this.chunkFeed = chunkFeed;
     }
@@ -96,13 +101,17 @@ final class MemberCoordinator {
 
     /** Whether a message is one of members, and none of the engine. */
     boolean concerns(final int templateId) {
-        return templateId == MemberStateHashDecoder.TEMPLATE_ID || templateId == MemberControlDecoder.TEMPLATE_ID;
+        return templateId == MemberStateHashDecoder.TEMPLATE_ID
+                || templateId == MemberControlDecoder.TEMPLATE_ID
+                || templateId == MemberCredentialStatusDecoder.TEMPLATE_ID;
     }
 
     /** A message that concerns members, which the screen has let through. */
     void onMessage(final ClusterSession session, final int templateId, final DirectBuffer buffer, final int offset) {
         if (templateId == MemberControlDecoder.TEMPLATE_ID) {
             leadership.onCommand(session, buffer, offset);
+        } else if (templateId == MemberCredentialStatusDecoder.TEMPLATE_ID) {
+            credentials.onReport(session, buffer, offset);
         } else {
             hashes.onVote(session, buffer, offset);
         }
@@ -115,6 +124,7 @@ final class MemberCoordinator {
     }
 
     int work(final long nowNs) {
+        credentials.work(nowNs);
         return leadership.work(nowNs);
     }
 

@@ -9,6 +9,7 @@ public final class MemberFigures {
 
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
     private volatile int leaderMember = NO_LEADER;
+    private volatile long leaderTermId = -1;
     private final AtomicLong position = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
@@ -26,8 +27,14 @@ public final class MemberFigures {
         return leaderMember;
     }
 
-    void leaderMember(final int value) {
-        leaderMember = value;
+    /** The term in which {@link #leaderMember} was elected; -1 if the log has not named one since the start. */
+    public long leaderTermId() {
+        return leaderTermId;
+    }
+
+    void leader(final int member, final long termId) {
+        leaderMember = member;
+        leaderTermId = termId;
     }
 
     public long position() {

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.service;
 
+import io.stowage.server.DoorWatch;
 import io.stowage.server.ErrorRelay;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashPublisher tells the others what hash its state has.
  * @param door          at which chunks speak in datagrams; null: there is none.
  * @param status        what the admin port tells.
+ * @param doors         what is wrong with its listeners and credentials.
  * @param errorHandler  told what does not stop it.
  */
 public record MemberHost(
@@ -31,4 +33,5 @@ public record MemberHost(
         StateHashPublisher hashPublisher,
         @Nullable MemberDoor door,
         HostStatus status,
+        DoorWatch doors,
         ErrorRelay errorHandler) {}

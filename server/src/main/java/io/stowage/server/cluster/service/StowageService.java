@@ -289,7 +289,7 @@ public final class StowageService implements ClusteredService {
                 throw new ServerException("the cluster's clock counts " + timeUnit
                         + ", but members of Stowage count milliseconds; start all members with this program");
             }
-            figures.leaderMember(leaderMemberId);
+            figures.leader(leaderMemberId, leadershipTermId);
             this.leadershipTermId = leadershipTermId;
             coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
             if (engine.isStarted()) {

@@ -1,8 +1,10 @@
 package io.stowage.server.cluster.session;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChallengeResponseEncoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConnectRequestEncoder;
+import io.stowage.codecs.MemberCredentialStatusEncoder;
 import io.stowage.codecs.MemberStateHashEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RaiseMembersEncoder;
@@ -10,6 +12,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.CredentialStatus;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -67,6 +70,17 @@ public final class MemberFrames {
         final RaiseMembersEncoder message = Blank.message(new RaiseMembersEncoder(), buffer, messageHeader);
         fill(message.header(), clusterId, sender, correlationId);
         message.release(RulesLevel.release(level)).level(level);
+        return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
+    }
+
+    int credentialStatus(final long correlationId, final CredentialStatus status) {
+        final MemberCredentialStatusEncoder message =
+                Blank.message(new MemberCredentialStatusEncoder(), buffer, messageHeader);
+        fill(message.header(), clusterId, sender, correlationId);
+        message.certificateExpiryMs(status.certificateExpiryMs())
+                .caExpiryMs(status.caExpiryMs())
+                .tlsFailed(status.hasTlsFailed() ? BooleanType.TRUE : BooleanType.FALSE)
+                .secretsFailed(status.haveSecretsFailed() ? BooleanType.TRUE : BooleanType.FALSE);
         return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
     }
 

@@ -12,6 +12,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.engine.Engine;
+import io.stowage.server.CredentialStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.session.Secrets;
 import java.net.Inet6Address;
@@ -123,6 +124,11 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     public boolean tellHash(
             final int member, final long position, final long hash, final long rulesHash, final int agreedLevel) {
         return isOffered(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel));
+    }
+
+    /** Reports this member's certificates and secrets; otherwise as {@link #tellHash}. */
+    public boolean reportCredentials(final CredentialStatus status) {
+        return isOffered(frames.credentialStatus(++correlationId, status));
     }
 
     /** Has the level of the rules raised; otherwise as {@link #tellHash}. */

@@ -44,6 +44,7 @@ import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
+import io.stowage.server.cluster.members.PeerWatch;
 import io.stowage.server.cluster.service.MemberFailure;
 import io.stowage.server.cluster.service.MemberFigures;
 import io.stowage.server.cluster.service.MemberHost;
@@ -143,6 +144,7 @@ public final class MemberAssembly implements AutoCloseable {
                 host.keep(StateHashPublisher.start(ctx, names)),
                 openDoor(names),
                 status,
+                host.doors(),
                 errors);
         this.core = host.keep(new MemberCore(this::launch));
         failure.leavesWhen(() -> !core.isIn());
@@ -180,11 +182,13 @@ public final class MemberAssembly implements AutoCloseable {
             host.scheduleSnapshots(figures::position, fault -> journalFault = fault);
         }
         final MemberDoor door = shared.door();
-        host.openTls(
-                ctx.clusterId(),
-                "cluster:" + ctx.memberId() + '=' + me().ingress(),
-                new MemberLeadership(this),
-                door == null ? null : new DoorHost.ChunkWay(door.link(), door));
+        if (ctx.tlsEndpoint() != null) {
+            host.openTls(
+                    ctx.clusterId(),
+                    "cluster:" + ctx.memberId() + '=' + me().ingress(),
+                    new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
+                    door == null ? null : new DoorHost.ChunkWay(door.link(), door));
+        }
     }
 
     private String obstacle() {
@@ -224,7 +228,6 @@ public final class MemberAssembly implements AutoCloseable {
                 first != null && LogReach.isEmpty(directory(CLUSTER))
                         ? FirstState.load(first, ctx.limits())
                         : new Engine(ctx.limits()));
-        engine.troublesOfHost(host.doors()::tell);
         // journal.sync is for the cluster's log, which has all that this journal has.
         final MemberJournal journal = joined.keep(new MemberJournal(
                 () -> ctx.journal().copy().syncLevel(SyncLevel.PROCESS).errorHandler(errors),
@@ -266,8 +269,9 @@ public final class MemberAssembly implements AutoCloseable {
         return failure.cause();
     }
 
+    /** The service learns of its role later than the consensus module, which accepts no session during an election. */
     public boolean isLeader() {
-        return isRunning() && figures.role() == Cluster.Role.LEADER;
+        return isRunning() && figures.role() == Cluster.Role.LEADER && core.hasLeader();
     }
 
     /** The log names a leader where its term begins. A member that started from a later snapshot has to ask its consensus module. */

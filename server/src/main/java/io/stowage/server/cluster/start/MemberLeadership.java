@@ -2,10 +2,12 @@ package io.stowage.server.cluster.start;
 
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.PeerWatch;
+import io.stowage.server.cluster.service.MemberFigures;
 import io.stowage.server.door.DoorHost;
 
 /** What a member's door for TLS is told of who leads. */
-record MemberLeadership(MemberAssembly member) implements DoorHost.Leadership {
+record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorHost.Leadership {
     @Override
     public boolean isLeading() {
         return member.isLeader();
@@ -13,7 +15,20 @@ record MemberLeadership(MemberAssembly member) implements DoorHost.Leadership {
 
     @Override
     public int leaderMember() {
-        return isLeading() ? member.context().memberId() : member.leaderMember();
+        if (isLeading()) {
+            return member.context().memberId();
+        }
+        final long heard = peers.termOfHeardLeader();
+        final long logged = member.figures().leaderTermId();
+        // Until the service has read the start of a new term, the log names the previous leader.
+        return heard == PeerWatch.NO_TERM || (logged >= 0 && logged < heard)
+                ? MemberFigures.NO_LEADER
+                : member.leaderMember();
+    }
+
+    @Override
+    public boolean lacksMajority() {
+        return peers.lacksMajority();
     }
 
     /** Members do not tell each other of their doors: each is taken to lie as far from its member's first port as this one does. */

@@ -1,0 +1,125 @@
+package io.stowage.server.cluster.agreement;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.MemberCredentialStatusDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.Engine;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Troubles;
+import io.stowage.server.CredentialStatus;
+import io.stowage.server.DoorWatch;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.session.ClusterReplies;
+import io.stowage.server.cluster.session.ClusterSession;
+import io.stowage.server.session.Secrets;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/**
+ * Lets the leader warn of every member's certificates and secrets. A member reports through the log when its status changes, and repeats
+ * a warning while it lasts: reports are in no snapshot, and expire. A member with nothing to report sends nothing. Belongs to the
+ * service's thread.
+ */
+public final class CredentialReports {
+    private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REPEAT_MS = TimeUnit.SECONDS.toMillis(30);
+    private static final long VALID_MS = 3 * REPEAT_MS;
+
+    private final ClusterMemberContext ctx;
+    private final DoorWatch own;
+    private final StateHashPublisher publisher;
+    private final Engine engine;
+    private final ClusterReplies replies;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MemberCredentialStatusDecoder report = new MemberCredentialStatusDecoder();
+
+    /** By the member's index, as is the time of the log at which each arrived. */
+    private final CredentialStatus[] reported;
+
+    private final long[] reportedAtMs;
+    private final int ownIndex;
+
+    private long nextLookNs = System.nanoTime();
+
+    /** Of one member. */
+    public CredentialReports(
+            final ClusterMemberContext ctx,
+            final DoorWatch own,
+            final StateHashPublisher publisher,
+            final Engine engine,
+            final ClusterReplies replies) {
+        this.ctx = ctx;
+        this.own = own;
+        this.publisher = publisher;
+        this.engine = engine;
+        this.replies = replies;
+        this.reported = new CredentialStatus[ctx.members().size()];
+        this.reportedAtMs = new long[reported.length];
+        this.ownIndex = ctx.members().indexOf(ctx.memberId());
+        Arrays.fill(reported, CredentialStatus.OK);
+    }
+
+    /** Sends this member's status if the log lacks it. Below feature level 4, the leader may not know the message. */
+    public void work(final long nowNs) {
+        if (nowNs - nextLookNs < 0) {
+            return;
+        }
+        nextLookNs = nowNs + LOOK_INTERVAL_NS;
+        final CredentialStatus status = own.credentials();
+        final boolean isDue = !status.equals(reported[ownIndex])
+                || (!status.equals(CredentialStatus.OK) && ageMs(ownIndex) >= REPEAT_MS);
+        if (isDue && reported.length > 1 && engine.level() >= RulesLevel.V0_4) {
+            publisher.reportCredentials(status);
+        }
+    }
+
+    /** A {@code MemberCredentialStatus}, which the screen has let through. It counts for the member that the session has proved to be. */
+    public void onReport(final ClusterSession session, final DirectBuffer buffer, final int offset) {
+        report.wrapAndApplyHeader(buffer, offset, header);
+        final long correlationId = report.header().correlationId();
+        if (header.blockLength() < MemberCredentialStatusDecoder.BLOCK_LENGTH) {
+            replies.refuse(
+                    session,
+                    correlationId,
+                    engine.position(),
+                    ResultCode.MALFORMED,
+                    Reason.TRUNCATED,
+                    MemberCredentialStatusDecoder.BLOCK_LENGTH,
+                    header.blockLength());
+            return;
+        }
+        for (int i = 0; i < reported.length; i++) {
+            if (senderOf(i) == session.sender()) {
+                reported[i] = new CredentialStatus(
+                        report.certificateExpiryMs(),
+                        report.caExpiryMs(),
+                        report.tlsFailedRaw() == BooleanType.TRUE.value(),
+                        report.secretsFailedRaw() == BooleanType.TRUE.value());
+                reportedAtMs[i] = engine.timestampMs();
+            }
+        }
+        replies.accept(session, correlationId, engine.position());
+    }
+
+    /** Adds this member's own troubles, and what the others have reported. */
+    public void addTo(final Troubles troubles) {
+        own.tell(troubles, senderOf(ownIndex));
+        for (int i = 0; i < reported.length; i++) {
+            if (i != ownIndex && ageMs(i) < VALID_MS) {
+                reported[i].addTo(troubles, senderOf(i));
+            }
+        }
+    }
+
+    private int senderOf(final int index) {
+        return Secrets.senderOf(ctx.members().members().get(index).id());
+    }
+
+    /** The log's time may go back with a new leader. */
+    private long ageMs(final int index) {
+        return Math.abs(engine.timestampMs() - reportedAtMs[index]);
+    }
+}

@@ -1,0 +1,69 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.TroubleKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/** Certificates that expire, and certificates or secrets that cannot be reloaded. A row's subject is its member plus one, or 0. */
+final class CredentialFindings {
+    private CredentialFindings() {}
+
+    static void add(final List<Finding> findings, final List<TroubleRow> troubles) {
+        final List<TroubleRow> failed = ofKind(troubles, TroubleKind.RELOAD_FAILED);
+        if (!failed.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.RELOAD_FAILED,
+                    (failed.getFirst().subject() == 0
+                                    ? "the server cannot reload " + files(failed.getFirst())
+                                    : Figures.count(failed.size(), "member") + " cannot reload changed files")
+                            + "; the previous contents remain in use",
+                    members(failed, CredentialFindings::files)));
+        }
+        final List<TroubleRow> certificates = ofKind(troubles, TroubleKind.CERTIFICATE_ENDS);
+        if (!certificates.isEmpty()) {
+            final TroubleRow first = certificates.getFirst();
+            findings.add(Finding.of(
+                    HealthCode.CERTIFICATE_ENDS,
+                    (first.subject() == 0 ? "the server's" : "a member's") + " certificate " + expiry(first)
+                            + (first.found() < 0 ? ": " : ": then ") + "no client can connect "
+                            + (first.subject() == 0 ? "" : "to it ") + "over TLS",
+                    members(certificates, CredentialFindings::expiry)));
+        }
+        final List<TroubleRow> authorities = ofKind(troubles, TroubleKind.CA_EXPIRES);
+        if (!authorities.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.CA_EXPIRES,
+                    "a CA " + expiry(authorities.getFirst()) + ", and with it all certificates that it issued",
+                    members(authorities, CredentialFindings::expiry)));
+        }
+    }
+
+    /** The earliest expiry first. */
+    private static List<TroubleRow> ofKind(final List<TroubleRow> troubles, final TroubleKind kind) {
+        return troubles.stream()
+                .filter(trouble -> trouble.kind() == kind)
+                .sorted(Comparator.comparingLong(TroubleRow::found))
+                .toList();
+    }
+
+    private static List<Concern> members(final List<TroubleRow> rows, final Function<TroubleRow, String> detail) {
+        return rows.stream()
+                .filter(row -> row.subject() != 0)
+                .map(row -> new Concern("member", row.subject() - 1, "", detail.apply(row)))
+                .sorted(Comparator.comparingInt(Concern::id))
+                .toList();
+    }
+
+    private static String expiry(final TroubleRow row) {
+        return Figures.expiry(row.found());
+    }
+
+    private static String files(final TroubleRow row) {
+        if (row.expected() == 0) {
+            return "its secrets file";
+        }
+        return row.found() == 0 ? "its TLS files" : "its TLS files and its secrets file";
+    }
+}

@@ -1,0 +1,281 @@
+package io.stowage.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.common.config.Settings;
+import io.stowage.engine.Limits;
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.settings.ServerSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What three members with TLS report about their credentials, and what one answers without a majority. */
+@Tag("slow")
+@Timeout(600)
+class TlsMembersTest {
+    private static final int MEMBERS = 3;
+    private static final int PORTS_APART = 10;
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
+
+    private final List<ClusterMember> members = new ArrayList<>();
+    private final int firstPort = FreePorts.inARow(MEMBERS * PORTS_APART);
+    private Path root;
+    private Authority authority;
+
+    @BeforeEach
+    void start(@TempDir final Path scratch) throws IOException {
+        root = scratch.resolve("files");
+        authority = new Authority(scratch.resolve("ca"));
+        final String list = IntStream.range(0, MEMBERS)
+                .mapToObj(id -> id + "=localhost:" + (tlsPort(id) + 1))
+                .collect(Collectors.joining(","));
+        Cli.run("init", "--dir", root.toString(), "--members", list).text();
+        final Authority.Issued issued = authority.server();
+        for (int id = 0; id < MEMBERS; id++) {
+            copy(issued.certificate(), id, "tls.crt");
+            copy(issued.key(), id, "tls.key");
+            copy(authority.ca(), id, "ca.crt");
+            members.add(launch(id));
+        }
+        await(() -> overTls("status").out(), status -> status.contains("features  level 4"));
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(members);
+    }
+
+    @Test
+    void shouldWarnOfAFollowersCredentialsOverAeronAndTls() throws IOException {
+        final int id = (leader() + 1) % MEMBERS;
+        final String member = "    member " + id + ": ";
+        final Path secrets = directory(id).resolve("secrets");
+
+        // when: a certificate arrives without its key, and others may read the secrets
+        final Authority.Issued brief = authority.issue("brief", "/CN=server", "DNS:localhost", 3);
+        copy(brief.certificate(), id, "tls.crt");
+        Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.writeString(secrets, Files.readString(secrets));
+        awaitHealth(
+                id,
+                health -> health.contains("WARN RELOAD_FAILED")
+                        && health.contains(member + "its TLS files and its secrets file"));
+        assertThat(metrics(id)).contains("\nstowage_reload_failed 1.0\n");
+
+        // when: both are repaired, and the CA is one that expires soon
+        Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-------"));
+        copy(brief.key(), id, "tls.key");
+        authority.openssl("req -x509 -key ca.key -out brief-ca.crt -days 5 -subj /CN=ca");
+        copy(authority.ca().resolveSibling("brief-ca.crt"), id, "ca.crt");
+        awaitHealth(
+                id,
+                health -> !health.contains("RELOAD_FAILED")
+                        && health.matches("(?s).*WARN CERTIFICATE_ENDS[^\n]*\n" + member + "expires in [23] .*")
+                        && health.matches("(?s).*WARN CA_EXPIRES[^\n]*\n" + member + "expires in [45] .*"));
+        assertThat(metrics(id))
+                .contains("\nstowage_reload_failed 0.0\n")
+                .containsPattern("\nstowage_tls_ca_expiry_timestamp_seconds [1-9]");
+
+        // when: they are renewed while the member is stopped
+        members.get(id).close();
+        final Authority.Issued renewed = authority.server();
+        copy(renewed.certificate(), id, "tls.crt");
+        copy(renewed.key(), id, "tls.key");
+        copy(authority.ca(), id, "ca.crt");
+        members.set(id, launch(id));
+        awaitHealth(
+                id, health -> health.contains("NO_CHUNKS") && !health.matches("(?s).*(CERTIFICATE_ENDS|CA_EXPIRES).*"));
+    }
+
+    @Test
+    void shouldSayNoMajorityOnALeaderThatIsLeftAlone() {
+        assertNoMajority(leader());
+    }
+
+    @Test
+    void shouldSayNoMajorityOnAFollowerThatIsLeftAlone() {
+        final int follower = (leader() + 1) % MEMBERS;
+        await(() -> https(follower), answer -> answer.startsWith("307 "));
+        assertNoMajority(follower);
+    }
+
+    private void assertNoMajority(final int survivor) {
+        // The leader goes last, so that no other member is elected meanwhile.
+        final int leader = leader();
+        IntStream.rangeClosed(1, MEMBERS)
+                .map(step -> (leader + step) % MEMBERS)
+                .filter(id -> id != survivor)
+                .forEach(id -> members.get(id).close());
+
+        await(
+                () -> {
+                    final String answer = https(survivor);
+                    assertThat(answer).doesNotContain("none of these members");
+                    return answer;
+                },
+                answer -> answer.startsWith("503 ") && answer.contains("no majority"));
+        assertThat(metrics(survivor)).contains("\nstowage_leader 0.0\n");
+        await(
+                () -> run(0, "pool", "list", "--connect", listeners(), "--timeout", "3")
+                        .err(),
+                complaint -> complaint.contains(tlsPort(survivor) + ": no majority"));
+        assertThat(overTls("cluster", "snapshot").complaint(ExitCode.FAILED)).contains("no majority");
+
+        // when: one returns
+        final int other = (survivor + 1) % MEMBERS;
+        members.set(other, launch(other));
+        await(() -> https(survivor), answer -> answer.startsWith("200 ") || answer.startsWith("307 "));
+    }
+
+    private ClusterMember launch(final int id) {
+        final Map<String, String> settings = new HashMap<>(Map.of(
+                "tls.endpoint", "localhost:" + tlsPort(id),
+                "admin.endpoint", "localhost:0",
+                "cluster.election-timeout", "3s",
+                "cluster.startup-canvass-timeout", "6s",
+                "cluster.log-term-bytes", "1MiB",
+                "session.max-sessions", "64",
+                "session.timeout", "60s",
+                "session.handshake-timeout", "30s",
+                "media.liveness-timeout", "60s",
+                "server.max-command-bytes", "64KiB"));
+        return ClusterMember.launch(ServerSettings.memberContext(
+                        Settings.load(directory(id).resolve(Settings.FILE), settings), directory(id), null)
+                .limits(Limits.small()));
+    }
+
+    private int leader() {
+        return await(
+                () -> members.stream()
+                        .filter(ClusterMember::isLeader)
+                        .map(ClusterMember::memberId)
+                        .findAny()
+                        .orElse(-1),
+                id -> id >= 0);
+    }
+
+    private void awaitHealth(final int follower, final Predicate<String> condition) {
+        final int other = (follower + 1) % MEMBERS;
+        await(() -> run(other, "health", "--timeout", "60").out(), condition);
+        await(
+                () -> run(other, "health", "--connect", listeners(), "--timeout", "60")
+                        .out(),
+                condition);
+    }
+
+    private Cli.Result overTls(final String... words) {
+        return run(
+                0,
+                Stream.concat(Stream.of(words), Stream.of("--connect", listeners(), "--timeout", "30"))
+                        .toArray(String[]::new));
+    }
+
+    private Cli.Result run(final int filesOf, final String... words) {
+        return Cli.run(Stream.concat(
+                        Stream.of(words), Stream.of("--dir", directory(filesOf).toString()))
+                .toArray(String[]::new));
+    }
+
+    /** Status and body of the answer to a query. */
+    private String https(final int id) {
+        try {
+            final HttpsURLConnection connection =
+                    (HttpsURLConnection) URI.create("https://localhost:" + tlsPort(id) + "/v1/status")
+                            .toURL()
+                            .openConnection();
+            try {
+                connection.setSSLSocketFactory(
+                        new TlsFiles(authority.ca(), null, null).read().getSocketFactory());
+                connection.setInstanceFollowRedirects(false);
+                connection.setRequestProperty("Authorization", "Bearer " + operatorSecret());
+                final int status = connection.getResponseCode();
+                return status + " " + text(status < 400 ? connection.getInputStream() : connection.getErrorStream());
+            } finally {
+                connection.disconnect();
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String operatorSecret() throws IOException {
+        return Files.readAllLines(directory(0).resolve("secrets")).stream()
+                .filter(line -> line.startsWith("OPERATOR="))
+                .findFirst()
+                .orElseThrow()
+                .substring("OPERATOR=".length());
+    }
+
+    private String metrics(final int id) {
+        try {
+            return text(
+                    URI.create(members.get(id).adminUrl() + "/metrics").toURL().openStream());
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String text(final InputStream stream) throws IOException {
+        try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void copy(final Path from, final int id, final String name) throws IOException {
+        Files.write(directory(id).resolve(name), Files.readAllBytes(from));
+    }
+
+    private Path directory(final int id) {
+        return root.resolve("member-" + id);
+    }
+
+    private int tlsPort(final int id) {
+        return firstPort + 1 + id * PORTS_APART;
+    }
+
+    private String listeners() {
+        return IntStream.range(0, MEMBERS)
+                .mapToObj(id -> "localhost:" + tlsPort(id))
+                .collect(Collectors.joining(",", "tls:", ""));
+    }
+
+    private static <T> T await(final Supplier<T> value, final Predicate<T> condition) {
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        T last = value.get();
+        while (!condition.test(last)) {
+            assertThat(System.nanoTime() - deadlineNs).as("still: %s", last).isNegative();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+            last = value.get();
+        }
+        return last;
+    }
+}
