@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             SnapshotCommand.class,
             FleetCommand.class,
             ClusterCommand.class,
+            FailoverCommand.class,
             CommandsCommand.class
         })
 final class BenchCommand implements Runnable {
@@ -38,6 +39,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster' and 'commands'");
+                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover' and 'commands'");
     }
 }

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.stream.IntStream;
 
-/** UDP ports on loopback for servers that are killed and started again. They lie below those that the system hands out, which a client might get meanwhile. */
+/** Ports on loopback, free for UDP and TCP, for servers that are killed and started again. They lie below those that the system hands out, which a client might get meanwhile. */
 public final class Ports {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 30_000;
@@ -23,14 +24,14 @@ public final class Ports {
                 return first;
             }
         }
-        throw new BenchException("no " + count + " UDP ports in a row are free between " + FIRST_PORT + " and "
-                + LAST_PORT + "; end what uses them");
+        throw new BenchException("no " + count + " ports in a row are free between " + FIRST_PORT + " and " + LAST_PORT
+                + "; end what uses them");
     }
 
     private static boolean isFree(final int port) {
-        try (DatagramSocket socket =
-                new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-            return socket.isBound();
+        try (DatagramSocket udp = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                ServerSocket tcp = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return udp.isBound() && tcp.isBound();
         } catch (final IOException taken) {
             return false;
         }

@@ -1,10 +1,19 @@
 package io.stowage.bench.cluster;
 
+import io.aeron.CncFileDescriptor;
+import io.aeron.CommonContext;
+import io.aeron.cluster.ClusterTool;
+import io.aeron.cluster.service.ClusterCounters;
 import io.stowage.bench.BenchException;
 import io.stowage.bench.Ports;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.engine.Limits;
+import io.stowage.server.MediaContext;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.MappedByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 
 /** The members of one system on loopback, each a process. Single-threaded, but for {@link #abandon}. */
@@ -82,6 +94,19 @@ final class BenchedCluster implements AutoCloseable {
         return IntStream.range(0, options.members()).mapToObj(this::home).toList();
     }
 
+    /** Asks for a snapshot and waits for it: the leader takes it, the others refuse. */
+    boolean takeSnapshot() {
+        return directories().stream()
+                .anyMatch(member -> ClusterTool.snapshot(
+                        member.resolve("cluster").toFile(),
+                        new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)));
+    }
+
+    /** The value of one of Aeron's counters in each member. */
+    LongStream counters(final int typeId) {
+        return directories().stream().mapToLong(home -> counter(home, typeId));
+    }
+
     /** Holds all members at once, in the middle of whatever they do. */
     void pause() {
         signal("STOP");
@@ -138,6 +163,24 @@ final class BenchedCluster implements AutoCloseable {
         }
         CloseHelper.closeAll(processes);
         processes.clear();
+    }
+
+    private long counter(final Path home, final int typeId) {
+        final MappedByteBuffer mapping = IoUtil.mapExistingFile(
+                CommonContext.newCncFile(MediaContext.defaultAeronDirectoryName(home)), CncFileDescriptor.CNC_FILE);
+        try {
+            final DirectBuffer metaData = CncFileDescriptor.createMetaDataBuffer(mapping);
+            final CountersReader counters = new CountersReader(
+                    CncFileDescriptor.createCountersMetaDataBuffer(mapping, metaData),
+                    CncFileDescriptor.createCountersValuesBuffer(mapping, metaData));
+            final int id = ClusterCounters.find(counters, typeId, 0);
+            if (id == CountersReader.NULL_COUNTER_ID) {
+                throw new BenchException("the member in " + home + " has left the cluster; see the log beside it");
+            }
+            return counters.getCounterValue(id);
+        } finally {
+            IoUtil.unmap(mapping);
+        }
     }
 
     private LongStream positions() {

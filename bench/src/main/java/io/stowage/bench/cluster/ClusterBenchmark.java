@@ -15,7 +15,6 @@ import io.stowage.engine.Limits;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -145,8 +144,7 @@ public final class ClusterBenchmark {
                             : clients.stowage(cluster, Role.OPERATOR, 0)) {
                 final long[] outagesNs =
                         new Outages(cluster, link, options.idle().create()).run(options.kills(), progress);
-                Arrays.sort(outagesNs);
-                outages.add(ClusterReport.Outage.of(kind, outagesNs, times.electionTimeoutNs()));
+                outages.add(ClusterReport.Outage.of(kind.toString(), outagesNs, times.electionTimeoutNs()));
             }
         }
         return outages;

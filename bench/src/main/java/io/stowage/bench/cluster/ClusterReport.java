@@ -8,6 +8,7 @@ import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +39,15 @@ public record ClusterReport(
     /**
      * Time from a kill of the leader to the next answer in the same session.
      *
-     * @param of                Stowage or echo.
+     * @param of                the system.
      * @param p90Ns             90th percentile, nanoseconds.
      * @param electionTimeoutNs silence of the leader after which the others elect, nanoseconds.
      */
     public record Outage(String of, int kills, long minNs, long p50Ns, long p90Ns, long maxNs, long electionTimeoutNs) {
-        static Outage of(final MemberKind kind, final long[] sortedNs, final long electionTimeoutNs) {
+        static Outage of(final String system, final long[] timesNs, final long electionTimeoutNs) {
+            final long[] sortedNs = LongStream.of(timesNs).sorted().toArray();
             return new Outage(
-                    kind.toString(),
+                    system,
                     sortedNs.length,
                     sortedNs[0],
                     percentile(sortedNs, 50),
@@ -125,10 +127,10 @@ public record ClusterReport(
     @Override
     public String text() {
         return LoadReport.Ratio.table("stowage / echo", ratios) + "\n\n" + LoadReport.Figures.table(figures, "%,.1f")
-                + "\n\n" + outagesText() + (stall == null ? "" : stall.text()) + conditions();
+                + "\n\n" + outagesText(outages) + (stall == null ? "" : stall.text()) + conditions();
     }
 
-    private String outagesText() {
+    static String outagesText(final List<Outage> outages) {
         if (outages.isEmpty()) {
             return "";
         }
@@ -156,7 +158,7 @@ public record ClusterReport(
                 + format("%.2f", setup.loadAverageAtTheEnd()) + " at the end\n";
     }
 
-    private static String millis(final long ns) {
+    static String millis(final long ns) {
         return format("%,.0f", ns / NS_PER_MILLI);
     }
 }

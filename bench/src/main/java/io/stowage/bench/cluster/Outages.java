@@ -20,7 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * answer to a command that was sent after it. Commands are repeated while they are not answered. Single-threaded.
  */
 final class Outages {
-    private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long SETTING_MS = 3_600_000;
     private static final int COMMANDS_BETWEEN = 200;
@@ -55,11 +56,32 @@ final class Outages {
             cluster.kill(leader);
             answer(1);
             outagesNs[kill] = System.nanoTime() - killedNs;
-            progress.println("bench: kill " + (kill + 1) + " of " + kills + ": member " + leader + ", "
-                    + TimeUnit.NANOSECONDS.toMillis(outagesNs[kill]) + " ms without service");
+            progress.println("bench: killed member " + leader + ", " + TimeUnit.NANOSECONDS.toMillis(outagesNs[kill])
+                    + " ms without service");
             cluster.startAgain(leader);
         }
         return outagesNs;
+    }
+
+    /** Has the leader hand over while commands go on. The longest time between two answers, nanoseconds. */
+    long handOver(final PrintStream progress) {
+        answer(COMMANDS_BETWEEN);
+        awaitCaughtUp();
+        final int leader = link.leaderMember();
+        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        offer(frames.handOver(buffer, leader), deadlineNs);
+        long longestNs = 0;
+        while (link.leaderMember() == leader) {
+            final long sentNs = System.nanoTime();
+            if (sentNs - deadlineNs >= 0) {
+                throw new BenchException("member " + leader + " did not hand over within two minutes");
+            }
+            answer(1);
+            longestNs = Math.max(longestNs, System.nanoTime() - sentNs);
+        }
+        progress.println("bench: hand-over by member " + leader + ", " + TimeUnit.NANOSECONDS.toMillis(longestNs)
+                + " ms without service");
+        return longestNs;
     }
 
     /** Keeps the session meanwhile: on a busy machine a member may take longer to start than a session may be silent. */
@@ -82,14 +104,13 @@ final class Outages {
             // What was sent before this moment does not count, even if it is answered yet.
             final long before = frames.correlationId();
             while (answered <= before) {
-                send(deadlineNs);
+                offer(frames.configure(buffer, ConfigKey.CHUNK_SESSION_TIMEOUT_MS, SETTING_MS), deadlineNs);
                 awaitAnswer(before);
             }
         }
     }
 
-    private void send(final long deadlineNs) {
-        final int length = frames.configure(buffer, ConfigKey.CHUNK_SESSION_TIMEOUT_MS, SETTING_MS);
+    private void offer(final int length, final long deadlineNs) {
         do {
             idle.idle(link.poll(handler));
             if (System.nanoTime() - deadlineNs >= 0) {

@@ -1,6 +1,5 @@
 package io.stowage.bench.cluster;
 
-import io.aeron.cluster.ClusterTool;
 import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
@@ -9,9 +8,7 @@ import io.stowage.bench.load.Sample;
 import io.stowage.bench.load.SnapshotThread;
 import io.stowage.bench.load.Traffic;
 import io.stowage.codecs.Role;
-import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -38,6 +35,24 @@ final class SnapshotStalls {
             final BenchClients clients,
             final ClusterOptions options,
             final PrintStream progress) {
+        final long rows = fill(cluster, clients, options, progress);
+        try (ClusterLink link = clients.stowage(cluster, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
+            final Traffic traffic = new Traffic(
+                    link,
+                    BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
+                    options.idle().create(),
+                    cluster::requireRunning);
+            return new SnapshotStalls(cluster, traffic)
+                    .measure(options.snapshots(), options.snapshotChunks(), rows, progress);
+        }
+    }
+
+    /** Registers the fleet and has the extent managers report on it. The number of space rows. */
+    static long fill(
+            final BenchedCluster cluster,
+            final BenchClients clients,
+            final ClusterOptions options,
+            final PrintStream progress) {
         final int[] chunks = clients.build(cluster, new FleetShape(options.snapshotChunks()));
         progress.println(
                 "bench: " + options.extentManagers() + " extent managers report on " + chunks.length + " chunks");
@@ -45,14 +60,7 @@ final class SnapshotStalls {
         for (int i = 0; i < options.extentManagers(); i++) {
             rows += clients.report(cluster, BenchFleet.FILLING_EM + 1 + i, chunks);
         }
-        try (ClusterLink link = clients.stowage(cluster, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
-            final Traffic traffic = new Traffic(
-                    link,
-                    BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
-                    options.idle().create(),
-                    cluster::requireRunning);
-            return new SnapshotStalls(cluster, traffic).measure(options.snapshots(), chunks.length, rows, progress);
-        }
+        return rows;
     }
 
     private ClusterReport.Stall measure(
@@ -72,7 +80,7 @@ final class SnapshotStalls {
     }
 
     private long besideSnapshotNs() {
-        final SnapshotThread<Boolean> snapshot = new SnapshotThread<>(this::takeSnapshot);
+        final SnapshotThread<Boolean> snapshot = new SnapshotThread<>(cluster::takeSnapshot);
         long longestNs = 0;
         while (snapshot.isRunning()) {
             longestNs = Math.max(longestNs, longestNs());
@@ -87,13 +95,5 @@ final class SnapshotStalls {
     private long longestNs() {
         final Sample sample = load.run(traffic, SLICE_NS);
         return sample.latenciesNs().getMaxValue();
-    }
-
-    /** The leader takes it, the others refuse. */
-    private boolean takeSnapshot() {
-        return cluster.directories().stream()
-                .anyMatch(member -> ClusterTool.snapshot(
-                        member.resolve("cluster").toFile(),
-                        new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8)));
     }
 }

@@ -2,6 +2,8 @@ package io.stowage.bench.fleet;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MemberAction;
+import io.stowage.codecs.MemberControlEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigEncoder;
@@ -44,6 +46,13 @@ public final class Frames {
         final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.value(value).key(key).encodedLength());
+    }
+
+    /** Asks the leader to hand over. */
+    public int handOver(final MutableDirectBuffer buffer, final int leader) {
+        final MemberControlEncoder encoder = Blank.message(new MemberControlEncoder(), buffer, header);
+        identity.writeTo(encoder.header(), next());
+        return length(encoder.member(leader).action(MemberAction.HAND_OVER).encodedLength());
     }
 
     /**

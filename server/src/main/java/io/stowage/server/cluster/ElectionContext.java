@@ -7,9 +7,18 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * How long members wait for each other. The names are Raft's: Aeron Cluster calls the election timeout "leader heartbeat timeout", and
- * "election timeout" what is the candidate timeout here. {@link Key} explains each.
+ * "election timeout" what is the candidate timeout here. {@link Key} explains each. A time that is not set is derived from those
+ * that are.
  */
 public final class ElectionContext {
+    private static final int HEARTBEATS_PER_TIMEOUT = 10;
+
+    /** The default of releases up to 0.3. Their configurations are valid with it, so no derived timeout is longer. */
+    private static final long LONGEST_DERIVED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long LONGEST_BALLOT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SHORTEST_QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
     private final HostConfig config;
 
     ElectionContext(final HostConfig config) {
@@ -22,11 +31,22 @@ public final class ElectionContext {
     }
 
     public long electionTimeoutNs() {
-        return config.number(Key.CLUSTER_ELECTION_TIMEOUT);
+        final long timeoutNs = config.number(Key.CLUSTER_ELECTION_TIMEOUT);
+        if (config.isSet(Key.CLUSTER_ELECTION_TIMEOUT)) {
+            return timeoutNs;
+        }
+        return HEARTBEATS_PER_TIMEOUT
+                * Math.clamp(
+                        config.number(Key.CLUSTER_HEARTBEAT_INTERVAL),
+                        timeoutNs / HEARTBEATS_PER_TIMEOUT,
+                        LONGEST_DERIVED_TIMEOUT_NS / HEARTBEATS_PER_TIMEOUT);
     }
 
     public long heartbeatIntervalNs() {
-        return config.number(Key.CLUSTER_HEARTBEAT_INTERVAL);
+        final long intervalNs = config.number(Key.CLUSTER_HEARTBEAT_INTERVAL);
+        return config.isSet(Key.CLUSTER_HEARTBEAT_INTERVAL)
+                ? intervalNs
+                : Math.min(intervalNs, electionTimeoutNs() / HEARTBEATS_PER_TIMEOUT);
     }
 
     public ElectionContext candidateTimeoutNs(final long value) {
@@ -35,7 +55,20 @@ public final class ElectionContext {
     }
 
     public long candidateTimeoutNs() {
-        return config.number(Key.CLUSTER_CANDIDATE_TIMEOUT);
+        final long timeoutNs = config.number(Key.CLUSTER_CANDIDATE_TIMEOUT);
+        return config.isSet(Key.CLUSTER_CANDIDATE_TIMEOUT)
+                ? timeoutNs
+                : Math.clamp(electionTimeoutNs() / HEARTBEATS_PER_TIMEOUT, timeoutNs, LONGEST_BALLOT_NS);
+    }
+
+    /** The limit up to which failed ballots extend the candidate timeout. */
+    public long longestCandidateTimeoutNs() {
+        return Math.max(candidateTimeoutNs(), LONGEST_BALLOT_NS);
+    }
+
+    /** How long to wait for a member's answer outside an election. Waiting costs no availability there, so it is never short. */
+    public long queryTimeoutNs() {
+        return Math.max(electionTimeoutNs(), SHORTEST_QUERY_TIMEOUT_NS);
     }
 
     public ElectionContext startupCanvassTimeoutNs(final long value) {

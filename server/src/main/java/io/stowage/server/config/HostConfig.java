@@ -40,6 +40,11 @@ public final class HostConfig {
         return put(key, value);
     }
 
+    /** Whether the key has a value of its own, even if that equals its default. */
+    public boolean isSet(final Key key) {
+        return values.containsKey(key);
+    }
+
     /** A count, a size in bytes, or a time in nanoseconds. */
     public long number(final Key key) {
         return (Long) value(key);

@@ -257,13 +257,18 @@ public enum Key {
             "Whether a member also writes applied commands to a local journal, which 'stowage journal' and 'explain' read."),
     CLUSTER_ELECTION_TIMEOUT(
             "cluster.election-timeout",
-            millis(2_000),
-            "Time without a leader heartbeat after which the followers start an election."),
-    CLUSTER_HEARTBEAT_INTERVAL("cluster.heartbeat-interval", millis(200), "Interval between leader heartbeats."),
+            millis(1_000),
+            "Time without a leader heartbeat after which the followers start an election. If not set: ten heartbeat"
+                    + " intervals, from 1s to 2s."),
+    CLUSTER_HEARTBEAT_INTERVAL(
+            "cluster.heartbeat-interval",
+            millis(100),
+            "Interval between leader heartbeats. If not set: a tenth of the election timeout, at most 100ms."),
     CLUSTER_CANDIDATE_TIMEOUT(
             "cluster.candidate-timeout",
-            millis(1_000),
-            "How long a candidate waits for unresponsive members, and then for votes."),
+            millis(100),
+            "How long a candidate waits for the votes of unresponsive members. It doubles after each failed ballot, up"
+                    + " to 1s. If not set: a tenth of the election timeout, from 100ms to 1s."),
     CLUSTER_STARTUP_CANVASS_TIMEOUT(
             "cluster.startup-canvass-timeout",
             millis(60_000),

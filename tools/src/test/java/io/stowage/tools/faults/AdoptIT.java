@@ -238,6 +238,7 @@ class AdoptIT {
         all.addAll(SmallServer.settings(
                 "cluster.log-term-bytes=1MiB",
                 "cluster.log-segment-bytes=4MiB",
+                "cluster.election-timeout=3s",
                 "cluster.startup-canvass-timeout=20s",
                 "cluster.hash-interval-bytes=4KiB"));
         return ServerProcess.start(all.toArray(String[]::new));

@@ -44,7 +44,7 @@ final class MemberFleet implements AutoCloseable {
     static final int MEMBERS = 3;
     /** To which a secure fleet can grow. */
     static final int MOST_MEMBERS = 5;
-    /** Default of {@code cluster.election-timeout}. */
+    /** Twice the default of {@code cluster.election-timeout}, because tests share their processors. */
     static final long ELECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int NOBODY = -1;
@@ -310,6 +310,7 @@ final class MemberFleet implements AutoCloseable {
         all.addAll(SmallServer.settings(
                 "cluster.log-term-bytes=1MiB",
                 "cluster.log-segment-bytes=4MiB",
+                "cluster.election-timeout=" + TimeUnit.NANOSECONDS.toMillis(ELECTION_TIMEOUT_NS) + "ms",
                 "cluster.startup-canvass-timeout=20s",
                 "cluster.hash-interval-bytes=4KiB",
                 "journal.min-free-bytes=1MiB"));

@@ -36,7 +36,7 @@ final class Servers implements AutoCloseable {
             final String members = IntStream.range(0, MEMBERS)
                     .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
                     .collect(Collectors.joining(","));
-            options.addAll(List.of("-D", "cluster.members=" + members));
+            options.addAll(List.of("-D", "cluster.members=" + members, "-D", "cluster.election-timeout=3s"));
             address = "cluster:" + members;
         }
         for (final Path directory : directories) {

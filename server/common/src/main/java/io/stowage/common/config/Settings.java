@@ -237,7 +237,7 @@ public final class Settings {
      */
     public HostConfig config(final List<Key> keys) {
         final HostConfig config = new HostConfig();
-        keys.forEach(key -> copy(key, config));
+        keys.stream().filter(this::isTold).forEach(key -> copy(key, config));
         return config;
     }
 

@@ -64,7 +64,7 @@ public final class HandOverHost implements AutoCloseable {
         this.joining = new JoinWatch(ctx.elections().electionTimeoutNs(), System.nanoTime());
         this.failed = failed;
         this.terminated = terminated;
-        this.others = new OtherMembers(clusterDirectory, ctx.elections().electionTimeoutNs());
+        this.others = new OtherMembers(clusterDirectory, ctx.elections().queryTimeoutNs());
         this.membersNeeded = ctx.members().size() / 2 + 1;
     }
 
@@ -145,7 +145,7 @@ public final class HandOverHost implements AutoCloseable {
     /** Followers are heard of several times in that time, and one that is about to come back may do so. */
     private void judge() {
         others.forget();
-        if (!await(() -> others.heard() >= membersNeeded, ctx.elections().electionTimeoutNs())) {
+        if (!await(() -> others.heard() >= membersNeeded, ctx.elections().queryTimeoutNs())) {
             final int heard = others.heard();
             LOGGER.warn(
                     "member {} remains the leader: electing another takes {} other members, and {} are reachable",
@@ -182,8 +182,7 @@ public final class HandOverHost implements AutoCloseable {
         try {
             final boolean isLed = await(
                     () -> hearsOfLeader(aeron),
-                    2 * ctx.elections().electionTimeoutNs()
-                            + 4 * ctx.elections().candidateTimeoutNs());
+                    2 * ctx.elections().queryTimeoutNs() + 4 * ctx.elections().longestCandidateTimeoutNs());
             await(() -> isWayBackFree(aeron), WAY_BACK_TIMEOUT_NS);
             return isLed;
         } finally {
@@ -215,7 +214,7 @@ public final class HandOverHost implements AutoCloseable {
                         .ingressEndpoints(ctx.members().without(ctx.memberId()).ingressEndpoints())
                         .egressChannel("aeron:udp?endpoint="
                                 + ctx.members().member(ctx.memberId()).host() + ":0")
-                        .messageTimeoutNs(ctx.elections().electionTimeoutNs())
+                        .messageTimeoutNs(ctx.elections().queryTimeoutNs())
                         .errorHandler(SILENT));
             }
             probe.poll();

@@ -56,7 +56,7 @@ public final class MoveWatch implements AutoCloseable {
             final Consumer<String> onMoved) {
         this.ctx = ctx;
         this.names = names;
-        this.others = new OtherMembers(clusterDirectory, ctx.elections().electionTimeoutNs());
+        this.others = new OtherMembers(clusterDirectory, ctx.elections().queryTimeoutNs());
         this.isLeader = isLeader;
         this.onMoved = onMoved;
         this.startedWith = names.list().host(ctx.memberId());

@@ -30,6 +30,7 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
 import io.stowage.server.cluster.datagram.MemberDoor;
+import io.stowage.server.cluster.leadership.BallotBackoff;
 import io.stowage.server.cluster.leadership.HandOver;
 import io.stowage.server.cluster.leadership.HandOverHost;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
@@ -99,6 +100,9 @@ public final class MemberAssembly implements AutoCloseable {
 
     /** As far behind as this a member under load may be. */
     private static final long CAUGHT_UP_BYTES = 16 << 20;
+
+    /** How often a member without a leader sends its log position; one that misses it waits for the next. */
+    private static final long ELECTION_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final String CLUSTER = "cluster";
     private static final String MARK_DIRECTORY = "marks";
@@ -280,7 +284,7 @@ public final class MemberAssembly implements AutoCloseable {
         final ClusterMembership asked = logged == MemberFigures.NO_LEADER && core.hasLeader()
                 ? MembersQuery.ask(
                         directory(CLUSTER),
-                        TimeUnit.NANOSECONDS.toMillis(ctx.elections().electionTimeoutNs()))
+                        TimeUnit.NANOSECONDS.toMillis(ctx.elections().queryTimeoutNs()))
                 : null;
         return asked == null ? logged : asked.leaderMemberId;
     }
@@ -383,6 +387,8 @@ public final class MemberAssembly implements AutoCloseable {
                 .leaderHeartbeatTimeoutNs(ctx.elections().electionTimeoutNs())
                 .leaderHeartbeatIntervalNs(ctx.elections().heartbeatIntervalNs())
                 .electionTimeoutNs(ctx.elections().candidateTimeoutNs())
+                .electionStatusIntervalNs(ELECTION_STATUS_INTERVAL_NS)
+                .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections()))
                 .startupCanvassTimeoutNs(ctx.elections().startupCanvassTimeoutNs())
                 .authenticatorSupplier(() -> new ClusterAuthenticator(
                         clusterId, ctx.rulesHash(), ctx.sessions(), isLocal, () -> figures.position() > 0))
@@ -447,6 +453,11 @@ public final class MemberAssembly implements AutoCloseable {
                 "member {} waits up to {} ms for all other members to start, then continues with a majority",
                 ctx.memberId(),
                 TimeUnit.NANOSECONDS.toMillis(ctx.elections().startupCanvassTimeoutNs()));
+        LOGGER.info(
+                "election timeout {} ms, heartbeat interval {} ms, candidate timeout {} ms",
+                TimeUnit.NANOSECONDS.toMillis(ctx.elections().electionTimeoutNs()),
+                TimeUnit.NANOSECONDS.toMillis(ctx.elections().heartbeatIntervalNs()),
+                TimeUnit.NANOSECONDS.toMillis(ctx.elections().candidateTimeoutNs()));
         host.logSetup(LOGGER);
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(

@@ -1,0 +1,202 @@
+package io.stowage.bench.cluster;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.Ports;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Members of etcd at its defaults, on loopback, each a process. Single-threaded, but for {@link #close}. */
+final class EtcdCluster implements AutoCloseable {
+    /** The default of etcd; each follower waits between one and two times as long. */
+    static final long ELECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final int WRITES_BETWEEN = 50;
+    private static final int OK = 200;
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Path program;
+    private final Path directory;
+    private final int members;
+    private final int firstPort;
+    private final String token = UUID.randomUUID().toString();
+    private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
+
+    /** Starts nothing yet. */
+    EtcdCluster(final Path program, final Path directory, final int members) {
+        this.program = program;
+        this.directory = directory;
+        this.members = members;
+        firstPort = Ports.inARow(2 * members);
+    }
+
+    /** The program, if it is on the path. */
+    static Optional<Path> installed() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry, "etcd"))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+
+    /** Starts all members and waits for a leader. The version of etcd. */
+    String start() {
+        IntStream.range(0, members).forEach(this::start);
+        return status(awaitLeader()).path("version").asString("");
+    }
+
+    /** Kills the leader, and restarts it afterwards. Nanoseconds from the kill to the first write that succeeds. */
+    long killLeader() {
+        final int first = awaitLeader();
+        for (int i = 0; i < WRITES_BETWEEN; i++) {
+            put(first).join();
+        }
+        final int leader = awaitLeader();
+        final long killedNs = System.nanoTime();
+        kill(process(leader));
+        // A follower forwards a write to the dead leader and loses it, so writes are repeated as for Stowage.
+        final CompletableFuture<Long> writtenNs = new CompletableFuture<>();
+        for (int attempt = 0; !writtenNs.isDone(); attempt++) {
+            final CompletableFuture<Boolean> _ = put((leader + 1 + attempt % (members - 1)) % members)
+                    .thenApply(isWritten -> isWritten && writtenNs.complete(System.nanoTime()));
+            pause(killedNs);
+        }
+        start(leader);
+        awaitLeader();
+        return writtenNs.join() - killedNs;
+    }
+
+    @Override
+    public void close() {
+        processes.values().forEach(EtcdCluster::kill);
+        http.shutdownNow();
+    }
+
+    /** Waits until all members name the same leader and have the same log. */
+    private int awaitLeader() {
+        final long begunNs = System.nanoTime();
+        while (true) {
+            final List<JsonNode> all =
+                    IntStream.range(0, members).mapToObj(this::status).toList();
+            final boolean isAgreed = all.stream()
+                            .map(status -> List.of(status.path("leader"), status.path("raftIndex")))
+                            .distinct()
+                            .count()
+                    == 1;
+            for (int member = 0; isAgreed && member < members; member++) {
+                final JsonNode status = all.get(member);
+                if (status.has("leader") && status.path("leader").equals(status.at("/header/member_id"))) {
+                    return member;
+                }
+            }
+            pause(begunNs);
+        }
+    }
+
+    private void pause(final long begunNs) {
+        if (System.nanoTime() - begunNs >= DEADLINE_NS) {
+            throw new BenchException("etcd had no leader for two minutes; its logs are in " + directory);
+        }
+        LockSupport.parkNanos(Outages.RESEND_NS);
+    }
+
+    /** Empty if the member does not answer. */
+    private JsonNode status(final int member) {
+        if (!process(member).isAlive()) {
+            throw new BenchException("member " + member + " of etcd has ended; see " + log(member));
+        }
+        return JSON.readTree(post(member, "/v3/maintenance/status", "{}").join().orElse("{}"));
+    }
+
+    private CompletableFuture<Boolean> put(final int member) {
+        return post(member, "/v3/kv/put", "{\"key\":\"aw==\",\"value\":\"dg==\"}")
+                .thenApply(Optional::isPresent);
+    }
+
+    private CompletableFuture<Optional<String>> post(final int member, final String path, final String body) {
+        final HttpRequest request = HttpRequest.newBuilder(URI.create(clientUrl(member) + path))
+                .timeout(REQUEST_TIMEOUT)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .handle((response, failure) -> failure == null && response.statusCode() == OK
+                        ? Optional.of(response.body())
+                        : Optional.empty());
+    }
+
+    private void start(final int member) {
+        final ProcessBuilder builder = new ProcessBuilder(
+                        program.toString(),
+                        "--name=" + name(member),
+                        "--data-dir=" + directory.resolve(name(member)),
+                        "--listen-client-urls=" + clientUrl(member),
+                        "--advertise-client-urls=" + clientUrl(member),
+                        "--listen-peer-urls=" + peerUrl(member),
+                        "--initial-advertise-peer-urls=" + peerUrl(member),
+                        "--initial-cluster-token=" + token,
+                        "--initial-cluster="
+                                + IntStream.range(0, members)
+                                        .mapToObj(each -> name(each) + '=' + peerUrl(each))
+                                        .collect(Collectors.joining(",")))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log(member).toFile()));
+        // These variables would change its defaults.
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("ETCD_") && !name.equals("ETCD_UNSUPPORTED_ARCH"));
+        try {
+            processes.put(member, builder.start());
+        } catch (final IOException e) {
+            throw new BenchException(program + " cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    private Process process(final int member) {
+        return Optional.ofNullable(processes.get(member)).orElseThrow();
+    }
+
+    private static void kill(final Process process) {
+        process.destroyForcibly().onExit().join();
+    }
+
+    private Path log(final int member) {
+        return directory.resolve(name(member) + ".log");
+    }
+
+    private static String name(final int member) {
+        return "etcd-" + member;
+    }
+
+    private String clientUrl(final int member) {
+        return "http://127.0.0.1:" + (firstPort + 2 * member);
+    }
+
+    private String peerUrl(final int member) {
+        return "http://127.0.0.1:" + (firstPort + 2 * member + 1);
+    }
+}

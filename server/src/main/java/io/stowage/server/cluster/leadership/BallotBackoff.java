@@ -1,0 +1,47 @@
+package io.stowage.server.cluster.leadership;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.stowage.server.cluster.ElectionContext;
+import java.util.function.LongConsumer;
+
+/**
+ * Doubles the candidate timeout after each ballot that this member loses as a candidate, and resets it when the election ends.
+ *
+ * <p>Aeron's candidate waits the whole timeout for a dead member's vote, so a short one speeds up failover. But a ballot takes a round
+ * trip and two forced writes: with a fixed timeout below that, no leader would ever be elected. Runs on the consensus module's thread.
+ */
+public final class BallotBackoff {
+    private final long firstNs;
+    private final long longestNs;
+    private long timeoutNs;
+    private ElectionState last = ElectionState.INIT;
+
+    BallotBackoff(final long firstNs, final long longestNs) {
+        this.firstNs = firstNs;
+        this.longestNs = longestNs;
+        timeoutNs = firstNs;
+    }
+
+    /** A callback for each duty cycle of a consensus module, whose election reads the timeout from this context whenever it needs it. */
+    public static LongConsumer of(final ConsensusModule.Context module, final ElectionContext elections) {
+        final BallotBackoff backoff =
+                new BallotBackoff(elections.candidateTimeoutNs(), elections.longestCandidateTimeoutNs());
+        return time -> module.electionTimeoutNs(backoff.timeoutNs(ElectionState.get(module.electionStateCounter())));
+    }
+
+    /** The timeout from now on, given the current step of the election. */
+    long timeoutNs(final ElectionState step) {
+        if (step == ElectionState.CLOSED) {
+            timeoutNs = firstNs;
+        } else if (last == ElectionState.CANDIDATE_BALLOT && isUndecided(step)) {
+            timeoutNs = Math.min(2 * timeoutNs, longestNs);
+        }
+        last = step;
+        return timeoutNs;
+    }
+
+    private static boolean isUndecided(final ElectionState step) {
+        return step == ElectionState.CANVASS || step == ElectionState.FOLLOWER_BALLOT;
+    }
+}
