@@ -45,6 +45,18 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The name that Java derived from the file names of the first releases. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>stowage.client</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Comments name what exists, and strangers find one on all that they may use. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -63,6 +75,34 @@
         <!-- For the tarball. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
+          <doctitle>Stowage SDK ${project.version}</doctitle>
+          <!-- Public for Stowage's other modules. What was released stays compatible. -->
+          <sourceFileExcludes>
+            <exclude>io/stowage/client/AsyncConnect.java</exclude>
+            <exclude>io/stowage/client/ClusterCredentials.java</exclude>
+            <exclude>io/stowage/client/ConnectState.java</exclude>
+            <exclude>io/stowage/client/MemberAnswer.java</exclude>
+            <exclude>io/stowage/client/RollCall.java</exclude>
+            <exclude>io/stowage/client/ServerChannel.java</exclude>
+            <exclude>io/stowage/client/StowageClient.java</exclude>
+            <exclude>io/stowage/client/chunk/ChunkProtocol.java</exclude>
+            <exclude>io/stowage/client/frame/CommandIdentity.java</exclude>
+            <exclude>io/stowage/client/frame/Frame*.java</exclude>
+            <exclude>io/stowage/client/space/FreeRequest.java</exclude>
+          </sourceFileExcludes>
+          <groups>
+            <group>
+              <title>Main packages</title>
+              <packages>io.stowage.client:io.stowage.client.keeper:io.stowage.client.chunk:io.stowage.client.blocking</packages>
+            </group>
+            <group>
+              <title>Below the keeper</title>
+              <packages>io.stowage.client.space:io.stowage.client.frame</packages>
+            </group>
+          </groups>
+        </configuration>
         <executions>
           <execution>
             <id>pages</id>
@@ -72,9 +112,6 @@
             </goals>
             <configuration>
               <skip>${assembly.skipAssembly}</skip>
-              <quiet>true</quiet>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
           </execution>
         </executions>

@@ -55,6 +55,10 @@
       <outputDirectory>.</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../SECURITY.md</source>
+      <outputDirectory>.</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../CONTRIBUTING.md</source>
       <outputDirectory>.</outputDirectory>
     </file>

@@ -126,6 +126,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      * @param extents      how many.
      * @param segmentBytes nominal size of a segment; 0: the extent size.
      * @return the correlation id, or a negative {@link OfferCode}.
+     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper#allocate}, which also retries, saves and repairs the extent.
      */
     public long reserveForAllocation(
             final int spaceClass,
@@ -142,6 +143,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      *
      * @param request unchanged, so that it may be sent again.
      * @return the correlation id, or a negative {@link OfferCode}.
+     * @apiNote Prefer {@link io.stowage.client.keeper.ExtentKeeper#allocate}, unless your program must not allocate objects.
      */
     public long reserveForAllocation(final ReserveRequest request) {
         return link.isClosed() ? OfferCode.CLOSED : protocol.reserve(request, clock.nanoTime());
@@ -234,6 +236,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      *
      * @param request unchanged, so that it may be sent again.
      * @return the correlation id, or a negative {@link OfferCode}.
+     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper} and, below it, by {@link #repositions()}. Copies that are
+     *     requested here take no slots, so they are neither throttled nor counted as running.
      */
     public long reserveForReposition(final RepositionRequest request) {
         return link.isClosed() ? OfferCode.CLOSED : protocol.reserveReposition(request, clock.nanoTime());

@@ -113,6 +113,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @param incarnation of the extent manager.
      * @param version     space version.
      * @return the correlation id, or a negative {@link OfferCode}.
+     * @apiNote For operator tools. A service that stores data uses {@link io.stowage.client.keeper.ExtentKeeper#allocate}.
      */
     public long reserveForAllocation(
             final ReserveRequest request, final int em, final long incarnation, final long version) {

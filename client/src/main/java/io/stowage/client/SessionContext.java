@@ -290,6 +290,7 @@ public final class SessionContext implements AutoCloseable {
      *
      * @param bytes empty (default): none.
      * @return this.
+     * @apiNote Superseded by {@link #secretsFile} and {@link #secretSupplier}, with which a secret can be rotated without a restart.
      */
     public SessionContext secret(final byte[] bytes) {
         final byte[] copy = bytes.clone();

@@ -210,6 +210,7 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
      * @param incarnation the extent manager's incarnation.
      * @param version the space version.
      * @return the outcome and the locations.
+     * @apiNote For operator tools. A service that stores data uses {@link io.stowage.client.keeper.ExtentKeeper#allocate}.
      */
     public Allocation reserve(final ReserveRequest request, final int em, final long incarnation, final long version) {
         final FrameReader reply = calls.call(() -> client.reserveForAllocation(request, em, incarnation, version));

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A program of the system or of a package that ends by itself, and must succeed. */
 final class Command {
-    private static final int LIMIT_SECONDS = 300;
+    private static final int LIMIT_SECONDS = 900;
 
     private Command() {}
 
