@@ -36,10 +36,20 @@ class ModesTest {
         modesAt(80, 1);
         fleet.events.clear();
 
-        assertThat(modesAt(10, 58)).isEqualTo("HIGH FAST FALSE");
         assertThat(modesAt(78, 600)).isEqualTo("HIGH FAST FALSE");
         assertThat(fleet.events).doesNotContain(ModeChangedDecoder.TEMPLATE_ID);
         assertThat(modesAt(76, 1)).isEqualTo("HIGH NORMAL FALSE");
+        assertThat(fleet.events).containsOnlyOnce(ModeChangedDecoder.TEMPLATE_ID);
+    }
+
+    @Test
+    void shouldStayInEveryModeButFast() {
+        fleet.chunks(0, "a");
+        modesAt(80, 1);
+        fleet.events.clear();
+
+        assertThat(modesAt(76, 1)).isEqualTo("HIGH NORMAL FALSE");
+        assertThat(modesAt(10, 57)).isEqualTo("HIGH NORMAL FALSE");
         assertThat(fleet.events).containsOnlyOnce(ModeChangedDecoder.TEMPLATE_ID);
     }
 

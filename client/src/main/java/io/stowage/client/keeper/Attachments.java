@@ -8,13 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks since when each extent is attached to its node, and sums the replicas that are there. It passes node and zone on to the extent index, from which the moves
  * are picked.
+ *
+ * <p>Until the replicas may follow a volume, those on its former node still count as local. Otherwise balance would spread them during the delay, and the volume
+ * would be copied twice.
  */
 final class Attachments {
     /**
-     * @param sinceNs    when the keeper first saw the node in the policy.
-     * @param localChunk the chunk with a replica on that node; 0: none.
+     * @param node        0 if the volume has just been detached.
+     * @param sinceNs     when the keeper first saw the node in the policy.
+     * @param localChunk  the chunk with a replica on that node; 0: none.
+     * @param formerNode  the node that the volume has just left; 0: none.
+     * @param formerChunk the chunk with a replica there; 0: none.
      */
-    private record Attachment(int node, long sinceNs, ExtentKind kind, int localChunk) {}
+    private record Attachment(
+            int node, long sinceNs, ExtentKind kind, int localChunk, int formerNode, int formerChunk) {}
 
     private final Parts parts;
     private final Long2ObjectHashMap<Attachment> byExtent = new Long2ObjectHashMap<>();
@@ -35,9 +42,11 @@ final class Attachments {
         final Attachment was = byExtent.get(id);
         final boolean isSameNode = was != null && was.node == node;
         final long sinceNs = was != null && isSameNode ? was.sinceNs : nowNs;
-        final Attachment now = extent == null || node == 0
+        final int former = formerNode(was, node, nowNs - sinceNs);
+        final Attachment now = extent == null || (node == 0 && former == 0)
                 ? null
-                : new Attachment(node, sinceNs, extent.kind(), localChunk(extent, node));
+                : new Attachment(
+                        node, sinceNs, extent.kind(), localChunk(extent, node), former, localChunk(extent, former));
         count(was, -1);
         count(now, 1);
         if (now == null) {
@@ -50,10 +59,20 @@ final class Attachments {
         }
         final boolean mayMove = nowNs - sinceNs >= parts.settings().attachmentDelayNs;
         parts.books().index().attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
-        if (!isSameNode && (was != null || (now != null && parts.books().isReported(id)))) {
+        if (was == null ? now != null && parts.books().isReported(id) : !isSameNode || former != was.formerNode) {
             // The ledger has not changed, so no report would be due.
             parts.reports().want();
         }
+    }
+
+    /** It counts for a scan longer than the delay, so that the server has learnt of the waiting moves, to which balance yields. */
+    private int formerNode(final @Nullable Attachment was, final int node, final long attachedNs) {
+        final KeeperSettings settings = parts.settings();
+        if (was == null || attachedNs - settings.attachmentDelayNs >= settings.policyScanIntervalNs) {
+            return 0;
+        }
+        final int former = was.formerNode != 0 ? was.formerNode : was.node;
+        return former == node ? 0 : former;
     }
 
     long localBytes(final int chunk, final int spaceClass) {
@@ -83,12 +102,15 @@ final class Attachments {
         if (attachment == null || attachment.kind.dataShards() != 0) {
             return;
         }
-        attached += sign;
-        if (attachment.localChunk != 0) {
-            local += sign;
-            localBytes.addAndGet(
-                    Hashing.compoundKey(attachment.localChunk, attachment.kind.spaceClass()),
-                    sign * attachment.kind.segmentBytes());
+        attached += attachment.node == 0 ? 0 : sign;
+        local += attachment.localChunk == 0 ? 0 : sign;
+        countBytes(attachment.localChunk, attachment.kind, sign);
+        countBytes(attachment.formerChunk, attachment.kind, sign);
+    }
+
+    private void countBytes(final int chunk, final ExtentKind kind, final int sign) {
+        if (chunk != 0) {
+            localBytes.addAndGet(Hashing.compoundKey(chunk, kind.spaceClass()), sign * kind.segmentBytes());
         }
     }
 }

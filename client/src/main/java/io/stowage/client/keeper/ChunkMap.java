@@ -1,8 +1,11 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.ChunkListing;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -26,11 +29,26 @@ final class ChunkMap implements ChunkListing.Listener {
     private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
     private final Set<Integer> changed = new LinkedHashSet<>();
     private @Nullable ChunkListing listing;
+    private LeaseHintListener leaseHints = (_, _) -> {};
     private boolean isKnown;
 
     void follow(final ChunkListing source) {
         listing = source;
         source.subscribe(this);
+    }
+
+    /** The server's hints follow from the states of the chunks. Deriving them from these also gives those that were sent while there was no session. */
+    void hintLeases(final LeaseHintListener listener) {
+        leaseHints = listener;
+    }
+
+    /** The server's rule: a chunk that takes no new segments should own no leases. True for an unknown chunk. */
+    boolean mayOwnLeases(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk == null
+                || (chunk.health() == Health.HEALTHY
+                        && chunk.adminState() == AdminState.IN_USE
+                        && chunk.isolation() == Isolation.NONE);
     }
 
     @Nullable
@@ -168,8 +186,12 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     private void put(final Chunk chunk) {
+        final boolean couldOwn = mayOwnLeases(chunk.id());
         if (!chunk.equals(chunks.put(chunk.id(), chunk))) {
             changed.add(chunk.id());
+        }
+        if (couldOwn != mayOwnLeases(chunk.id())) {
+            leaseHints.onLeaseHint(chunk.id(), !couldOwn);
         }
     }
 }

@@ -4,10 +4,9 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.CommandKind;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the quota slots of sinks and elevates, and reports to the server how many conversions wait for one. */
@@ -16,23 +15,18 @@ final class ConversionSlots {
     record Slot(CommandKind kind, int chunk) {}
 
     private final Map<Slot, Integer> held = new HashMap<>();
-    private final Set<Integer> unfitOwners = new HashSet<>();
+    private final IntPredicate mayOwnLeases;
     private Map<Slot, Integer> wanted = new HashMap<>();
     private Map<Slot, Integer> reported = new HashMap<>();
 
-    void onLeaseHint(final int chunk, final boolean mayOwn) {
-        if (mayOwn) {
-            unfitOwners.remove(chunk);
-        } else {
-            unfitOwners.add(chunk);
-        }
+    ConversionSlots(final IntPredicate mayOwnLeases) {
+        this.mayOwnLeases = mayOwnLeases;
     }
 
     /** Takes a slot, for a sink at the least busy of its chunks that has one. Without one, the conversion counts as waiting in the next {@link #report}. */
     @Nullable
     Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
-        final List<Integer> fit =
-                chunks.stream().filter(chunk -> !unfitOwners.contains(chunk)).toList();
+        final List<Integer> fit = chunks.stream().filter(mayOwnLeases::test).toList();
         final List<Slot> choices = (kind == CommandKind.ELEVATE ? List.of(0) : fit.isEmpty() ? chunks : fit)
                 .stream()
                         .map(chunk -> new Slot(kind, chunk))

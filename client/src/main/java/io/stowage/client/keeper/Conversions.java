@@ -83,7 +83,7 @@ final class Conversions {
     private final Repairs repairs;
     private final Planner planner;
     private final ConversionRetries retries;
-    private final ConversionSlots slots = new ConversionSlots();
+    private final ConversionSlots slots;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, Job> jobs = new LinkedHashMap<>();
     private final Map<Long, Job> asked = new HashMap<>();
@@ -99,6 +99,7 @@ final class Conversions {
         this.planner = planner;
         books = parts.books();
         chunks = parts.chunks();
+        slots = new ConversionSlots(chunks::mayOwnLeases);
     }
 
     /** Each step has a queue of its own, so that one without quota holds up no other. */
@@ -138,10 +139,6 @@ final class Conversions {
 
     int count() {
         return jobs.size();
-    }
-
-    ConversionSlots slots() {
-        return slots;
     }
 
     /** A job may be able to go on. */

@@ -315,12 +315,6 @@ final class Keeper implements ExtentListener {
     }
 
     @Override
-    public void onLeaseHint(final int chunk, final boolean mayOwn) {
-        conversions.slots().onLeaseHint(chunk, mayOwn);
-        leaseOwners.onHint(chunk, mayOwn);
-    }
-
-    @Override
     public long localBytes(final int chunk, final int spaceClass) {
         return attachments.localBytes(chunk, spaceClass);
     }

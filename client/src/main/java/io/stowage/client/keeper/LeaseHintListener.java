@@ -4,7 +4,8 @@ package io.stowage.client.keeper;
 @FunctionalInterface
 public interface LeaseHintListener {
     /**
-     * A chunk should give up its leases, or may own leases again.
+     * A chunk should give up its leases, or may own leases again. At startup, it is called for each chunk that
+     * should own none.
      *
      * @param chunk the chunk id.
      * @param mayOwn if false, move its leases to the chunks that {@link ExtentKeeper#leaseOwners} ranks first.

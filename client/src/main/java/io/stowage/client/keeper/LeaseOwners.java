@@ -16,14 +16,13 @@ final class LeaseOwners {
 
     private final ChunkMap chunks;
     private final Calls calls;
-    private final LeaseHintListener listener;
     private final Map<Long, CompletableFuture<List<Chunk>>> asked = new HashMap<>();
     private final Agenda<Long> deadlines = new Agenda<>();
 
     LeaseOwners(final ChunkMap chunks, final Calls calls, final LeaseHintListener listener) {
         this.chunks = chunks;
         this.calls = calls;
-        this.listener = listener;
+        chunks.hintLeases((chunk, mayOwn) -> calls.defer(() -> listener.onLeaseHint(chunk, mayOwn)));
     }
 
     /** Of equals the server ranks the first one first, so the segment on the attached node is named first. */
@@ -57,10 +56,6 @@ final class LeaseOwners {
             }
         }
         calls.defer(() -> result.complete(List.copyOf(owners)));
-    }
-
-    void onHint(final int chunk, final boolean mayOwn) {
-        calls.defer(() -> listener.onLeaseHint(chunk, mayOwn));
     }
 
     int poll(final long nowNs) {

@@ -121,8 +121,10 @@ final class PoolModes {
 
     private void enter(final int pool, final Mode mode, final int next) {
         final long step = pools.step(pool, mode);
-        if (next > step
-                || (next < step && activeMs - pools.stepSinceMs(pool, mode) >= config.value(Setting.MODE_STAY_MS))) {
+        // FAST sinks data that is in use: for as long as it stayed, it would go on emptying the tier.
+        final boolean mayRelax = (mode == Mode.DRAIN && step == DrainMode.FAST.value())
+                || activeMs - pools.stepSinceMs(pool, mode) >= config.value(Setting.MODE_STAY_MS);
+        if (next > step || (next < step && mayRelax)) {
             pools.step(pool, mode, next, activeMs);
             isChanged = true;
         }

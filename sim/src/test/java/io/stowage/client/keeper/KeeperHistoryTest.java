@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Random faults beside random writes and balance: no answered write is ever lost, and in the end table, disks and server agree. With
  * operators who change the topology and stop nodes, late reports and an old client, the {@link SafetyOracle} finds no statement that is not true.
+ * With policies that change, the {@link PolicyOracle} finds no wrong conversion or move.
  */
 @Tag("sized")
 class KeeperHistoryTest {
@@ -69,17 +70,67 @@ class KeeperHistoryTest {
                             .isGreaterThanOrEqualTo(extent.kind().needed());
                 }
             }
-            store.connect();
-            store.disks.all.values().forEach(disk -> {
-                disk.isUp = true;
-                disk.refusesWrites = false;
-                store.server.cancelRemoval(store.operator, disk.chunk);
-            });
-            store.pass(30_000);
-            store.table.extents().forEach(extent -> store.write(extent.id()));
+            heal(store);
             store.awaitOrder();
             assertThat(store.disks.copies).hasSizeGreaterThan(10);
             assertThat(store.askedForBalance).isPositive();
+        }
+    }
+
+    private static void heal(final Store store) {
+        store.connect();
+        store.disks.all.values().forEach(disk -> {
+            disk.isUp = true;
+            disk.refusesWrites = false;
+            store.server.cancelRemoval(store.operator, disk.chunk);
+        });
+        store.pass(30_000);
+        store.table.extents().forEach(extent -> store.write(extent.id()));
+    }
+
+    static LongStream policySeeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 60 : 1);
+    }
+
+    /** Each run has four histories, so that together they meet every kind of conversion and move. */
+    @ParameterizedTest
+    @MethodSource("policySeeds")
+    void shouldLoseNothingAndComeToRestWhilePoliciesChange(final long run) throws IOException {
+        final Set<String> seen = new TreeSet<>();
+        for (long seed = 4 * run; seed < 4 * run + 4; seed++) {
+            seen.addAll(policyHistory(seed));
+        }
+        assertThat(seen)
+                .contains("sunk", "elevated", "pinned", "unpinned", "made thin", "made local", "spread", "FAST");
+    }
+
+    private static Set<String> policyHistory(final long seed) throws IOException {
+        final Random random = new Random(seed);
+        try (RandomVolumes volumes = new RandomVolumes(seed, random)) {
+            final PolicyCluster cluster = volumes.cluster;
+            final Store store = cluster.store;
+            final PolicyOracle oracle = new PolicyOracle(cluster);
+            for (int step = 0; step < STEPS; step++) {
+                volumes.use();
+                if (random.nextInt(10) == 0) {
+                    hurt(store, random, disk -> {
+                        disk.files.clear();
+                        disk.fastFiles.clear();
+                    });
+                } else if (random.nextInt(150) == 0) {
+                    store.restartServer(1_000);
+                } else if (random.nextInt(100) == 0) {
+                    store.delayedUntilNs = store.nowNs() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(6_000));
+                }
+                oracle.noteFaults();
+                store.pass(random.nextInt(10) == 0 ? 10_000 : 200);
+                cluster.assertSafe();
+            }
+            heal(store);
+            oracle.awaitRest();
+            return oracle.seen;
+        } catch (final AssertionError broken) {
+            throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the keeper does by itself, against the real engine. */
@@ -165,6 +166,23 @@ class KeeperTest {
         store.awaitOrder();
 
         assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, false", "3, 2, true", "2, 1, true", "2, 0, false"})
+    void shouldReplaceAStaleSegmentAtOnceBelowTheMinimumRedundancy(
+            final int replicas, final int minRedundancy, final boolean isReplaced) throws IOException {
+        store.settings.minRedundancy = minRedundancy;
+        final Extent extent = store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, replicas))
+                .getFirst();
+        final int away = extent.currentChunks().getFirst();
+        store.disks.of(away).isUp = false;
+        store.pass(20_000);
+
+        store.keeper.markStale(extent.id(), away, store.nowNs());
+        store.pass(20_000);
+
+        assertThat(store.extent(extent.id()).indexOf(away) < 0).isEqualTo(isReplaced);
     }
 
     @Test

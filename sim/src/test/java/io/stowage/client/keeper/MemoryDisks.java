@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,13 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Disks whose calls take effect a while after they were made, and are answered a while after that. A segment's data is its generation. */
-final class MemoryDisks implements Disks {
+class MemoryDisks implements Disks {
     /** A segment's file. */
     record Name(long extent, int chunk) {}
 
     /** A disk with its daemon. */
     static final class Disk {
         final Map<Name, Long> files = new HashMap<>();
+
+        /** Those in the PERFORMANCE tier. */
+        final Map<Name, Long> fastFiles = new HashMap<>();
+
         int chunk;
         long incarnation = 1;
         boolean isUp = true;
@@ -26,15 +31,26 @@ final class MemoryDisks implements Disks {
         boolean reportsFailure;
         long bytes = 200 * Store.MIB;
 
+        /** The size of its PERFORMANCE tier; 0: it has none. */
+        long fastBytes;
+
         /** What it measures of thin data beyond that of its segments. */
         long thinDriftBytes;
 
-        long generation(final long extent) {
-            return files.getOrDefault(new Name(extent, chunk), 0L);
+        Map<Name, Long> files(final Tier tier) {
+            return tier == Tier.PERFORMANCE ? fastFiles : files;
+        }
+
+        long generation(final Extent extent) {
+            return files(extent.kind().tier()).getOrDefault(new Name(extent.id(), chunk), 0L);
         }
 
         void put(final long extent, final long generation) {
-            files.put(new Name(extent, chunk), generation);
+            put(Tier.CAPACITY, extent, generation);
+        }
+
+        void put(final Tier tier, final long extent, final long generation) {
+            files(tier).put(new Name(extent, chunk), generation);
         }
     }
 
@@ -82,44 +98,62 @@ final class MemoryDisks implements Disks {
     public CompletableFuture<Long> copy(final Copy copy) {
         copies.add(copy);
         final Extent extent = copy.extent();
-        return later(() -> copy.sources().stream()
-                        .mapToLong(source -> read(reach(source), extent))
-                        .min()
-                        .orElseThrow())
-                .thenCompose(generation -> later(() -> {
-                    final Disk destination = reach(copy.destination());
-                    if (destination.refusesWrites || generation < extent.generation()) {
-                        throw new IllegalStateException("I/O error");
-                    }
-                    destination.put(extent.id(), generation);
-                    return generation;
-                }))
+        return read(copy.sources(), extent)
+                .thenCompose(
+                        generation -> write(copy.destination(), extent.kind().tier(), extent, generation))
                 .thenCompose(generation -> pause(lateMs).thenApply(_ -> generation));
     }
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
+        return list(chunk, Tier.CAPACITY);
+    }
+
+    CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
         listings++;
-        return later(() -> reach(chunk).files.entrySet().stream()
+        return later(() -> reach(chunk).files(tier).entrySet().stream()
                 .map(file -> new StoredSegment(file.getKey().extent, file.getKey().chunk, file.getValue()))
                 .toList());
     }
 
     @Override
     public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
+        return delete(chunk, Tier.CAPACITY, extent);
+    }
+
+    CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
         return pause(lateMs)
                 .thenCompose(_ -> later(() -> {
                     // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
-                    deletions += reach(chunk).files.keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
+                    deletions += reach(chunk).files(tier).keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
                     return true;
                 }));
+    }
+
+    final CompletableFuture<Long> read(final List<Chunk> sources, final Extent extent) {
+        return later(() -> sources.stream()
+                .mapToLong(source -> read(reach(source), extent))
+                .min()
+                .orElseThrow());
+    }
+
+    final CompletableFuture<Long> write(
+            final Chunk chunk, final Tier tier, final Extent extent, final long generation) {
+        return later(() -> {
+            final Disk destination = reach(chunk);
+            if (destination.refusesWrites || generation < extent.generation()) {
+                throw new IllegalStateException("I/O error");
+            }
+            destination.put(tier, extent.id(), generation);
+            return generation;
+        });
     }
 
     private static long read(final Disk disk, final Extent extent) {
         if (disk.refusesReads) {
             throw new IllegalStateException("I/O error");
         }
-        return disk.generation(extent.id());
+        return disk.generation(extent);
     }
 
     private Disk reach(final Chunk chunk) {
@@ -138,7 +172,7 @@ final class MemoryDisks implements Disks {
         return pause(random.nextInt(longestMs));
     }
 
-    private CompletableFuture<Boolean> pause(final int ms) {
+    final CompletableFuture<Boolean> pause(final int ms) {
         final CompletableFuture<Boolean> over = new CompletableFuture<>();
         steps.add(new Step(nowMs + ms, () -> over.complete(true)));
         return over;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An application's table. What was only raised is lost with a restart. */
-final class MemoryTable implements ExtentTable {
+class MemoryTable implements ExtentTable {
     final Set<Long> deleted = new HashSet<>();
     boolean isFull;
 
@@ -18,11 +18,15 @@ final class MemoryTable implements ExtentTable {
     private final Map<Long, Extent> extents = new TreeMap<>();
 
     MemoryTable asOnDisk() {
-        final MemoryTable copy = new MemoryTable();
+        final MemoryTable copy = emptyLikeThis();
         copy.saved.putAll(saved);
         copy.extents.putAll(saved);
         copy.deleted.addAll(deleted);
         return copy;
+    }
+
+    MemoryTable emptyLikeThis() {
+        return new MemoryTable();
     }
 
     void raise(final Extent extent) {

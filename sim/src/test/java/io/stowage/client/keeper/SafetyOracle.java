@@ -140,7 +140,8 @@ final class SafetyOracle implements Store.Tap {
         judgeClaim(store.spread(), extents);
         checks.removeIf(check -> !judgeStop(check, extents));
         // A segment that was renewed is no longer missing for the restart, whatever becomes of it.
-        wiped.forEach((chunk, ids) -> ids.removeIf(id -> store.disks.of(chunk).generation(id) > 0));
+        wiped.forEach((chunk, ids) ->
+                ids.removeIf(id -> store.disks.of(chunk).files.getOrDefault(new MemoryDisks.Name(id, chunk), 0L) > 0));
     }
 
     private void readChunks() {
@@ -250,7 +251,7 @@ final class SafetyOracle implements Store.Tap {
     private boolean isKnownToHaveRestartedWithout(final int chunk, final Extent extent) {
         final Disk disk = store.disks.of(chunk);
         return wiped.getOrDefault(chunk, Set.of()).contains(extent.id())
-                && disk.generation(extent.id()) < extent.generation()
+                && disk.generation(extent) < extent.generation()
                 && Objects.requireNonNull(chunks.get(chunk)).incarnation() == disk.incarnation;
     }
 

@@ -49,6 +49,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -83,6 +85,11 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     String zone = "z";
 
+    String pool = "";
+
+    /** The size of their PERFORMANCE tier. */
+    long fastBytes;
+
     /** Until then no frame of the keeper reaches the server. */
     long delayedUntilNs;
 
@@ -98,7 +105,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     /** Replies to reservations come as from a server of 0.2. */
     boolean tellsNoReason;
 
-    MemoryTable table = new MemoryTable();
+    MemoryTable table;
     LocalEngine server;
     Keeper keeper;
     ExtentProtocol protocol;
@@ -126,10 +133,20 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     Store(final int diskCount, final Random random) {
-        disks = new MemoryDisks(random);
+        this(diskCount, new MemoryDisks(random), new MemoryTable(), _ -> {});
+    }
+
+    Store(
+            final int diskCount,
+            final MemoryDisks disks,
+            final MemoryTable table,
+            final Consumer<KeeperSettings> options) {
+        this.disks = disks;
+        this.table = table;
         settings.compareIntervalNs = TimeUnit.MILLISECONDS.toNanos(COMPARE_MS);
         settings.chunkListener = heard::add;
         settings.maxCopies = Integer.MAX_VALUE;
+        options.accept(settings);
         server = newServer();
         for (int i = 0; i < diskCount; i++) {
             addDisk();
@@ -208,7 +225,8 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         final IpAddresses.Words ip = IpAddresses.parse("10.0.0." + node);
         final Disk disk = Objects.requireNonNull(disks.all.get(port));
         server.require(server.registerNode(operator, ip, "n" + node, zone, rack, ""));
-        server.require(server.registerChunk(operator, ip, port, "", disk.bytes, 0));
+        disk.fastBytes = fastBytes;
+        server.require(server.registerChunk(operator, ip, port, pool, disk.bytes + fastBytes, 0));
         disk.chunk = server.registeredChunk();
         fences.put(port, -1L);
         keepAlive(port, disk);
@@ -228,6 +246,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                             thinUsedBytes + thinBytesPerSegment * disk.files.size() + disk.thinDriftBytes,
                             0,
                             disk.bytes));
+            if (disk.fastBytes > 0) {
+                keepAlive.tier(Tier.PERFORMANCE, disk.fastBytes);
+            }
             if (server.submit(keepAlive.encodedLength()) == ResultCode.OK) {
                 fences.put(port, server.fence());
             }
@@ -404,7 +425,11 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     // ----------------------------------------------------------------------------------------------------
 
     CompletableFuture<Extent> allocate(final ExtentKind kind) {
-        return keeper.allocate(++lastExtent, ExtentPolicy.of(kind), nowNs());
+        return keeper.allocate(nextId(), ExtentPolicy.of(kind), nowNs());
+    }
+
+    long nextId() {
+        return ++lastExtent;
     }
 
     /** New extents, each written once. */
@@ -427,13 +452,13 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         final Extent extent = extent(id);
         final List<Disk> reached = disks.all.values().stream()
                 .filter(disk -> extent.isCurrentOn(disk.chunk) && disk.isUp && !disk.refusesWrites)
-                .filter(disk -> disk.generation(id) >= extent.generation())
+                .filter(disk -> disk.generation(extent) >= extent.generation())
                 .toList();
         if (reached.size() <= extent.kind().needed()) {
             return false;
         }
         final Extent after = extent.withGeneration(++lastGeneration);
-        reached.forEach(disk -> disk.put(id, after.generation()));
+        reached.forEach(disk -> disk.put(extent.kind().tier(), id, after.generation()));
         try {
             if (extent.generation() == 0) {
                 table.save(after);
@@ -464,7 +489,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     long goodSegments(final Extent extent) {
         return disks.all.values().stream()
                 .filter(disk -> extent.isCurrentOn(disk.chunk))
-                .filter(disk -> disk.generation(extent.id()) == written.getOrDefault(extent.id(), 0L))
+                .filter(disk -> disk.generation(extent) == written.getOrDefault(extent.id(), 0L))
                 .count();
     }
 
@@ -482,11 +507,20 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     private boolean isClean() {
         for (final Disk disk : disks.all.values()) {
-            for (final Name name : disk.isUp ? disk.files.keySet() : List.<Name>of()) {
-                final Extent extent = table.extent(name.extent());
-                if (extent == null || !extent.isCurrentOn(disk.chunk)) {
-                    return false;
-                }
+            if (disk.isUp && !(isClean(disk, Tier.CAPACITY) && isClean(disk, Tier.PERFORMANCE))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isClean(final Disk disk, final Tier tier) {
+        for (final Name name : disk.files(tier).keySet()) {
+            final Extent extent = table.extent(name.extent());
+            if (extent == null
+                    || !extent.isCurrentOn(disk.chunk)
+                    || extent.kind().tier() != tier) {
+                return false;
             }
         }
         return true;
@@ -494,14 +528,26 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     private boolean isCounted() {
         for (final SpaceRow row : queries().space()) {
-            final long bytes = table.extentsOn(row.chunk()).stream()
-                    .mapToLong(extent -> extent.kind().segmentBytes())
-                    .sum();
-            if (row.tier() == Tier.CAPACITY && (row.allocated() != bytes || row.thick() != bytes)) {
+            final long thin = bytes(row, spaceClass -> SpaceClass.provision(spaceClass) == Provision.THIN);
+            final long thick = bytes(row, _ -> true) - thin;
+            if (row.thick() != thick
+                    || row.thinNominal() != thin
+                    || row.allocated() != thick + row.thinUsed()
+                    || row.thickPrioritized() + row.thinNominalPrioritized()
+                            != bytes(row, spaceClass -> SpaceClass.priority(spaceClass) == Priority.PRIORITIZED)) {
                 return false;
             }
         }
         return queries().slots().values().stream().allMatch(slots -> slots == 0);
+    }
+
+    /** What the table has in a tier of a chunk, of some space classes. */
+    long bytes(final SpaceRow row, final Predicate<Integer> classes) {
+        return table.extentsOn(row.chunk()).stream()
+                .map(Extent::kind)
+                .filter(kind -> kind.tier() == row.tier() && classes.test(kind.spaceClass()))
+                .mapToLong(ExtentKind::segmentBytes)
+                .sum();
     }
 
     @Override

@@ -1,0 +1,280 @@
+package io.stowage.client.keeper;
+
+import static io.stowage.client.keeper.PolicyCluster.ATTACHMENT_MS;
+import static io.stowage.client.keeper.PolicyCluster.CODED;
+import static io.stowage.client.keeper.PolicyCluster.FAST;
+import static io.stowage.client.keeper.PolicyCluster.PERIOD_MS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.keeper.PolicyCluster.Change;
+import io.stowage.codecs.BalanceState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replicas are placed on the node of their volume and follow it with few moves, which balance does not undo. */
+class KeeperLocalityTest {
+    private static final ExtentPolicy REPLICAS = ExtentPolicy.of(Store.REPLICAS);
+
+    private final PolicyCluster cluster = new PolicyCluster(1);
+    private final Store store = cluster.store;
+    private final Random random = new Random(1);
+
+    @AfterEach
+    void close() {
+        assertThat(store.errors).isEmpty();
+        cluster.close();
+    }
+
+    /** Every second node is twice as large. */
+    private void addRacks(final int count, final int nodes, final int zones) {
+        for (int rack = 0; rack < count; rack++) {
+            store.zone = "z" + rack * zones / count;
+            store.rack = "r" + rack;
+            for (int i = 0; i < nodes; i++) {
+                cluster.addNodes(1, cluster.disks.all.size() % 2 == 0 ? 150 : 300, 50);
+            }
+        }
+    }
+
+    private boolean isLocal(final long id) {
+        return store.extent(id).isCurrentOn(cluster.policyOf(id).attachedNode());
+    }
+
+    private long inZone(final long id, final int zone) {
+        return store.extent(id).currentChunks().stream()
+                .filter(chunk -> cluster.zoneOf(chunk) == zone)
+                .count();
+    }
+
+    /** Runs until nothing has moved for longer than any delay. */
+    private void settle() {
+        int seen = -1;
+        for (int round = 0; seen != cluster.changes.size(); round++) {
+            assertThat(round).as("rounds until the moves end").isLessThan(20);
+            seen = cluster.changes.size();
+            store.pass(ATTACHMENT_MS + 4 * PERIOD_MS);
+        }
+    }
+
+    /** Settles, and requires few moves, hardly any of them back, and then a hundred periods without any. */
+    private void assertFewMoves(final double factor, final double returnsPercent) {
+        final List<Extent> before = List.copyOf(store.table.extents());
+        cluster.changes.clear();
+        settle();
+        final long bound = leastMoves(before);
+        System.out.println(cluster.changes.size() + " moves, at least " + bound);
+        assertThat((double) cluster.changes.size()).as("moves").isBetween((double) bound, factor * bound);
+        final Set<List<Long>> left = new HashSet<>();
+        int returns = 0;
+        for (final Change change : cluster.changes) {
+            final long id = change.after().id();
+            assertThat(only(change.before(), change.after()))
+                    .as("the source of %s", change)
+                    .isNotEqualTo(cluster.policyOf(id).attachedNode());
+            returns += left.contains(List.of(id, (long) only(change.after(), change.before()))) ? 1 : 0;
+            left.add(List.of(id, (long) only(change.before(), change.after())));
+        }
+        assertThat(100.0 * returns / cluster.changes.size())
+                .as("percent of moves back to an earlier chunk")
+                .isLessThanOrEqualTo(returnsPercent);
+
+        final int copies = cluster.disks.copies.size();
+        store.pass(100 * PERIOD_MS);
+        assertThat(cluster.disks.copies).hasSize(copies);
+        assertThat(store.queries().moves().balance().pools()).allMatch(row -> row.state() == BalanceState.EVEN);
+        cluster.awaitOrder();
+    }
+
+    private static int only(final Extent in, final Extent notIn) {
+        return in.currentChunks().stream()
+                .filter(chunk -> notIn.indexOf(chunk) < 0)
+                .findAny()
+                .orElseThrow();
+    }
+
+    /**
+     * A lower bound on the moves that reach the present fill, locality and spread. Each move has one destination. A chunk has received at least the replicas that have
+     * become local, and at least its growth plus the replicas that had to leave it because the local one came into its rack. And what a chunk has received beyond
+     * its growth has left it in further moves.
+     */
+    private long leastMoves(final List<Extent> before) {
+        final long[] pulled = new long[cluster.disks.all.size() + 1];
+        final long[] displaced = new long[cluster.disks.all.size() + 1];
+        final long[] growth = new long[cluster.disks.all.size() + 1];
+        final boolean hasRacks = !cluster.rackOf(1).equals(cluster.rackOf(cluster.disks.all.size()));
+        for (final Extent was : before) {
+            final int node = cluster.policyOf(was.id()).attachedNode();
+            final boolean isPulled = isLocal(was.id()) && was.indexOf(node) < 0;
+            pulled[node] += isPulled ? 1 : 0;
+            store.extent(was.id()).currentChunks().forEach(chunk -> growth[chunk]++);
+            for (final int chunk : was.currentChunks()) {
+                growth[chunk]--;
+                displaced[chunk] +=
+                        isPulled && hasRacks && cluster.rackOf(chunk).equals(cluster.rackOf(node)) ? 1 : 0;
+            }
+        }
+        long arrivals = 0;
+        long atOneChunk = 0;
+        for (final int chunk : cluster.disks.all.keySet()) {
+            arrivals += Math.max(pulled[chunk], growth[chunk] + displaced[chunk]);
+            atOneChunk = Math.max(atOneChunk, pulled[chunk] + Math.max(0, pulled[chunk] - growth[chunk]));
+        }
+        return Math.max(arrivals, atOneChunk);
+    }
+
+    @Test
+    void shouldPlaceNewExtentsOnTheAttachedNodeAndInThePreferredZone() {
+        addRacks(4, 3, 2);
+        final int zone = cluster.zoneOf(8);
+
+        final List<Long> replicated = cluster.fill(40, REPLICAS.attachedTo(8).preferZone(zone));
+        final List<Long> coded =
+                cluster.fill(40, ExtentPolicy.of(CODED).attachedTo(8).preferZone(zone));
+        settle();
+
+        assertThat(replicated).allMatch(this::isLocal).allMatch(id -> inZone(id, zone) == 2);
+        assertThat(coded).allMatch(id -> inZone(id, zone) == 2).anyMatch(id -> !isLocal(id));
+        assertThat(store.keeper.policyStatus()).isEqualTo(new PolicyStatus(0, 0, 0, 0, 0, 0, 40, 40));
+        assertThat(store.spread().locality().local()).isEqualTo(40);
+    }
+
+    @Test
+    void shouldKeepTheLocalReplicaInConversions() {
+        addRacks(3, 3, 1);
+        final List<Long> ids = cluster.fill(20, ExtentPolicy.of(FAST).attachedTo(4));
+
+        for (final ExtentKind kind : List.of(Store.REPLICAS, FAST)) {
+            cluster.setPolicy(ids, ExtentPolicy.of(kind).attachedTo(4));
+            cluster.awaitKind(ids, kind);
+            assertThat(ids).allMatch(this::isLocal);
+        }
+    }
+
+    @Test
+    void shouldRebuildOnTheAttachedNode() {
+        addRacks(1, 9, 1);
+        final List<Long> ids = cluster.fill(60, REPLICAS);
+        store.settings.attachmentDelayNs = Long.MAX_VALUE;
+        cluster.setPolicy(ids, REPLICAS.attachedTo(2));
+        final List<Long> hit =
+                ids.stream().filter(id -> store.extent(id).isCurrentOn(1)).toList();
+
+        cluster.disks.of(1).isUp = false;
+        store.await("they are rebuilt", () -> store.table.extentsOn(1).isEmpty());
+
+        assertThat(hit).isNotEmpty().allMatch(this::isLocal);
+    }
+
+    @Test
+    void shouldIgnoreANodeAndAZoneThatDoNotExist() {
+        addRacks(1, 4, 1);
+
+        cluster.fill(10, REPLICAS.attachedTo(99).preferZone(99));
+        cluster.disks.of(1).isUp = false;
+        store.await("they are rebuilt", () -> store.table.extentsOn(1).isEmpty());
+
+        cluster.awaitOrder();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 9, 0", "1, 9, 150", "3, 4, 0", "3, 4, 200", "6, 4, 300"})
+    void shouldFollowOneLargeVolume(final int rackCount, final int nodes, final int otherExtents) {
+        addRacks(rackCount, nodes, 1);
+        final List<Long> volume = cluster.fill(150, REPLICAS.attachedTo(2));
+        cluster.fill(otherExtents, REPLICAS);
+        settle();
+
+        cluster.setPolicy(volume, REPLICAS.attachedTo(8));
+
+        assertFewMoves(1.2, 0.5);
+        assertThat(volume).allMatch(this::isLocal);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6})
+    void shouldMoveNothingForAVolumeThatIsAwayBriefly(final int node) {
+        addRacks(1, 9, 1);
+        final List<Long> volume = cluster.fill(150, REPLICAS.attachedTo(2));
+        settle();
+        cluster.changes.clear();
+
+        cluster.setPolicy(volume, REPLICAS.attachedTo(node));
+        store.pass(ATTACHMENT_MS - 2 * PERIOD_MS);
+        cluster.setPolicy(volume, REPLICAS.attachedTo(2));
+        settle();
+
+        assertThat(cluster.changes.size()).isZero();
+    }
+
+    @Test
+    void shouldBalanceAVolumeThatStaysDetached() {
+        addRacks(1, 9, 1);
+        final List<Long> volume = cluster.fill(150, REPLICAS.attachedTo(2));
+        settle();
+
+        cluster.setPolicy(volume, REPLICAS);
+        settle();
+
+        assertThat(store.table.extentsOn(2)).hasSizeLessThan(90);
+    }
+
+    private List<Long> fillFromAllNodes(final int percent) {
+        final List<Long> ids = new ArrayList<>();
+        for (int left = 24 * 225 * percent / 300; left > 0; left -= 5) {
+            ids.addAll(cluster.fill(5, REPLICAS.attachedTo(1 + random.nextInt(24))));
+        }
+        settle();
+        return ids;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 65})
+    void shouldFollowManyVolumes(final int percent) {
+        addRacks(6, 4, 1);
+        for (final long id : fillFromAllNodes(percent)) {
+            if (random.nextInt(10) < 3) {
+                cluster.setPolicy(List.of(id), REPLICAS.attachedTo(1 + random.nextInt(24)));
+            }
+        }
+
+        assertFewMoves(1.2, 0.5);
+    }
+
+    @Test
+    void shouldFillFourNodesWithAllVolumesOnlyToTheLimit() {
+        addRacks(6, 4, 1);
+        final List<Integer> hosts = List.of(1, 6, 11, 16);
+        for (final long id : fillFromAllNodes(30)) {
+            cluster.setPolicy(List.of(id), REPLICAS.attachedTo(hosts.get(random.nextInt(4))));
+        }
+
+        // Balance clears other replicas off the four, and may by chance choose a chunk that their extent has left.
+        assertFewMoves(1.4, 1);
+        assertThat(store.table.extentsOn(1)).hasSizeBetween(95, 105);
+        assertThat(store.spread().locality().remote()).isPositive();
+    }
+
+    @Test
+    void shouldFollowAChangedZoneWithOneMoveForEachExtent() {
+        addRacks(6, 4, 2);
+        final int zone = cluster.zoneOf(24);
+        final List<Long> all = cluster.fill(300, REPLICAS.preferZone(cluster.zoneOf(1)));
+        final List<Long> switched = all.subList(0, 150);
+        settle();
+        cluster.changes.clear();
+
+        cluster.setPolicy(switched, REPLICAS.preferZone(zone));
+        settle();
+
+        assertThat(switched).allMatch(id -> inZone(id, zone) == 2);
+        assertThat(cluster.changes.size()).isBetween(150, 157);
+    }
+}

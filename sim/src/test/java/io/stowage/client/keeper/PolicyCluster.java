@@ -1,0 +1,257 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** A {@link Store} whose application has policies and two tiers. Times are shorter than the defaults. Each save of a conversion is checked. */
+final class PolicyCluster implements AutoCloseable {
+    static final ExtentKind FAST = fast(Provision.THICK, Priority.NORMAL);
+    static final ExtentKind PINNED = fast(Provision.THICK, Priority.PRIORITIZED);
+    static final ExtentKind CODED = ExtentKind.erasureCode(Store.THICK, Store.MIB / 2, 2, 1);
+    static final ExtentPolicy TIERED = ExtentPolicy.tiered(FAST, CODED);
+
+    static final long SLOW_IDLE_MS = 240_000;
+    static final long NORMAL_IDLE_MS = 120_000;
+    static final long WINDOW_MS = 20_000;
+    static final long ATTACHMENT_MS = 60_000;
+    static final long PERIOD_MS = 5_000;
+
+    /** A save that has changed the kind or the chunks of an extent. */
+    record Change(Extent before, Extent after) {
+        boolean isConversion() {
+            return !before.kind().equals(after.kind());
+        }
+    }
+
+    final Store store;
+    final TieredMemoryDisks disks;
+    final List<Change> changes = new ArrayList<>();
+    Consumer<Change> onChange = _ -> {};
+
+    /** So many segments of a new layout may be gone from their disks when it is saved. */
+    int missingAtSave;
+
+    private final Map<Long, ExtentPolicy> policies = new HashMap<>();
+    private final Map<Long, Long> relocations = new HashMap<>();
+    private final List<String> racks = new ArrayList<>();
+    private final List<Integer> zones = new ArrayList<>();
+    private long lastId;
+
+    private final class Table extends MemoryTable {
+        @Override
+        MemoryTable emptyLikeThis() {
+            return new Table();
+        }
+
+        @Override
+        public ExtentPolicy policy(final Extent extent) {
+            return policyOf(extent.id());
+        }
+
+        @Override
+        public void save(final Extent after) throws IOException {
+            final Extent before = extent(after.id());
+            super.save(after);
+            if (before != null
+                    && !(before.kind().equals(after.kind()) && chunks(before).equals(chunks(after)))) {
+                check(new Change(before, after));
+            }
+        }
+    }
+
+    PolicyCluster(final long seed) {
+        this(seed, _ -> {});
+    }
+
+    PolicyCluster(final long seed, final Consumer<KeeperSettings> options) {
+        disks = new TieredMemoryDisks(new Random(seed));
+        store = new Store(0, disks, new Table(), settings -> {
+            settings.maxCopies = new KeeperSettings().maxCopies;
+            settings.slowIdleNs = TimeUnit.MILLISECONDS.toNanos(SLOW_IDLE_MS);
+            settings.normalIdleNs = TimeUnit.MILLISECONDS.toNanos(NORMAL_IDLE_MS);
+            settings.elevationWindowNs = TimeUnit.MILLISECONDS.toNanos(WINDOW_MS);
+            settings.attachmentDelayNs = TimeUnit.MILLISECONDS.toNanos(ATTACHMENT_MS);
+            settings.policyScanIntervalNs = TimeUnit.MILLISECONDS.toNanos(PERIOD_MS);
+            options.accept(settings);
+        });
+        store.configure(ConfigKey.BALANCE_PERIOD_MS, PERIOD_MS);
+        store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
+    }
+
+    static ExtentKind fast(final Provision provision, final Priority priority) {
+        return ExtentKind.replicas(SpaceClass.of(Tier.PERFORMANCE, provision, priority), Store.MIB, 3);
+    }
+
+    static List<Integer> chunks(final Extent extent) {
+        return extent.segments().stream().map(Segment::chunk).toList();
+    }
+
+    /** Each has one chunk, whose id is that of the node. */
+    void addNodes(final int count, final long capacityMib, final long performanceMib) {
+        store.fastBytes = performanceMib * Store.MIB;
+        for (int i = 0; i < count; i++) {
+            store.addDisk(disks.all.size() + 1, capacityMib * Store.MIB);
+            racks.add(store.rack);
+        }
+        store.await("the keeper knows them", () -> store.keeper.chunk(disks.all.size()) != null);
+        while (zones.size() < racks.size()) {
+            zones.add(location(zones.size() + 1).zone());
+        }
+    }
+
+    String rackOf(final int node) {
+        return racks.get(node - 1);
+    }
+
+    int zoneOf(final int node) {
+        return zones.get(node - 1);
+    }
+
+    Location location(final int chunk) {
+        return Objects.requireNonNull(store.keeper.location(chunk));
+    }
+
+    CompletableFuture<Extent> allocate(final ExtentPolicy policy) {
+        lastId = store.nextId();
+        policies.put(lastId, policy);
+        return store.keeper.allocate(lastId, policy, store.nowNs());
+    }
+
+    long lastId() {
+        return lastId;
+    }
+
+    /** The ids of new extents, each written once. */
+    List<Long> fill(final int count, final ExtentPolicy policy) {
+        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            asked.add(allocate(policy));
+        }
+        store.await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
+        final List<Long> ids = asked.stream().map(each -> each.join().id()).toList();
+        ids.forEach(id -> assertThat(store.write(id)).isTrue());
+        return ids;
+    }
+
+    ExtentPolicy policyOf(final long id) {
+        return policies.getOrDefault(id, ExtentPolicy.NONE);
+    }
+
+    /** The keeper finds it in its next scan. */
+    void setPolicy(final Collection<Long> ids, final ExtentPolicy policy) {
+        for (final long id : ids) {
+            if (policyOf(id).attachedNode() != policy.attachedNode()
+                    || policyOf(id).preferredZone() != policy.preferredZone()) {
+                relocations.put(id, store.nowNs());
+            }
+            policies.put(id, policy);
+        }
+    }
+
+    /** When the node or zone of an extent's policy last changed. */
+    long relocatedAtNs(final long id) {
+        return relocations.getOrDefault(id, Long.MIN_VALUE);
+    }
+
+    /** Accesses extents every second. */
+    void use(final Collection<Long> ids, final long ms) {
+        for (long left = ms; left > 0; left -= 1_000) {
+            ids.forEach(id -> store.keeper.touch(id, store.nowNs()));
+            store.pass(1_000);
+        }
+    }
+
+    List<Long> ofKind(final Collection<Long> ids, final ExtentKind kind) {
+        return ids.stream().filter(id -> store.extent(id).kind().equals(kind)).toList();
+    }
+
+    void awaitKind(final Collection<Long> ids, final ExtentKind kind) {
+        store.await(ids + " are " + kind, () -> ofKind(ids, kind).size() == ids.size());
+    }
+
+    /** As {@link Store#awaitOrder}, and no conversion is left. */
+    void awaitOrder() {
+        store.await("no conversion is left", () -> store.keeper.policyStatus().converting() == 0);
+        store.awaitOrder();
+    }
+
+    PoolTiersRow tiers() {
+        return store.queries().poolTiers().getFirst();
+    }
+
+    double fastPercent() {
+        return 100.0 * tiers().performanceAllocatedBytes() / tiers().performanceBytes();
+    }
+
+    /** The ids of the converted extents, once for each conversion. */
+    List<Long> converted() {
+        return changes.stream()
+                .filter(Change::isConversion)
+                .map(change -> change.after().id())
+                .toList();
+    }
+
+    /** No write is lost, and the server counts at least the table's thick segments and those that conversions are writing. */
+    void assertSafe() {
+        for (final Extent extent : store.table.extents()) {
+            assertThat(store.goodSegments(extent))
+                    .as("segments with the last write of %s", extent)
+                    .isGreaterThanOrEqualTo(extent.kind().needed());
+        }
+        for (final SpaceRow row : store.queries().space()) {
+            final long written = disks.running.stream()
+                    .filter(each -> !each.isInPlace() && each.target().tier() == row.tier())
+                    .filter(each -> isThick(each.target().spaceClass()))
+                    .filter(each -> each.destinations().stream().anyMatch(chunk -> chunk.id() == row.chunk()))
+                    .mapToLong(each -> each.target().segmentBytes())
+                    .sum();
+            assertThat(row.allocated())
+                    .as("bytes of both layouts in %s of chunk %d", row.tier(), row.chunk())
+                    .isGreaterThanOrEqualTo(store.bytes(row, PolicyCluster::isThick) + written);
+        }
+    }
+
+    private static boolean isThick(final int spaceClass) {
+        return SpaceClass.provision(spaceClass) == Provision.THICK;
+    }
+
+    private void check(final Change change) {
+        changes.add(change);
+        final Extent after = change.after();
+        if (change.before().kind().tier() != after.kind().tier()) {
+            assertThat(store.goodSegments(after))
+                    .as("complete segments of the new layout in %s", change)
+                    .isGreaterThanOrEqualTo(after.kind().segments() - missingAtSave);
+            assertThat(after.kind().tier() == Tier.CAPACITY
+                            && policyOf(after.id()).isPinned())
+                    .as("a pinned extent sinks in %s", change)
+                    .isFalse();
+        } else if (change.isConversion()) {
+            assertThat(after.segments()).isEqualTo(change.before().segments());
+        }
+        onChange.accept(change);
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

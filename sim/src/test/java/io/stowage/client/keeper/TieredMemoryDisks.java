@@ -1,0 +1,50 @@
+package io.stowage.client.keeper;
+
+import io.stowage.codecs.Tier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+/** {@link MemoryDisks} that convert extents. They write one new segment after another, so that a crash may leave any number of them. */
+final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
+    final List<Conversion> conversions = new ArrayList<>();
+
+    /** Those that have not been answered. */
+    final List<Conversion> running = new ArrayList<>();
+
+    TieredMemoryDisks(final Random random) {
+        super(random);
+    }
+
+    @Override
+    public CompletableFuture<Long> convert(final Conversion conversion) {
+        conversions.add(conversion);
+        running.add(conversion);
+        final Extent extent = conversion.extent();
+        CompletableFuture<Long> written =
+                read(conversion.sources().subList(0, extent.kind().needed()), extent);
+        for (final Chunk chunk : conversion.isInPlace() ? List.<Chunk>of() : conversion.destinations()) {
+            written = written.thenCompose(
+                    generation -> write(chunk, conversion.target().tier(), extent, generation));
+        }
+        return written.thenCompose(generation -> pause(lateMs).thenApply(_ -> generation))
+                .whenComplete((_, _) -> running.remove(conversion));
+    }
+
+    @Override
+    void forgetCalls() {
+        super.forgetCalls();
+        running.clear();
+    }
+
+    @Override
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
+        return super.list(chunk, tier);
+    }
+
+    @Override
+    public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
+        return super.delete(chunk, tier, extent);
+    }
+}
