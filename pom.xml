@@ -69,6 +69,7 @@
     <jacoco.version>0.8.15</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <lit-html.version>3.3.1</lit-html.version>
@@ -83,6 +84,7 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
     <xchart.version>4.0.3</xchart.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
@@ -320,6 +322,16 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v3</artifactId>
+        <version>${swagger-parser.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>

@@ -98,6 +98,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.parser.v3</groupId>
+      <artifactId>swagger-parser-v3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
@@ -259,6 +269,16 @@
                   </mapper>
                 </data>
                 <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/schema/openapi.json</src>
+                  <dst>/usr/share/stowage/schema/openapi.json</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/../codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml</src>
+                  <dst>/usr/share/stowage/schema/stowage-schema.xml</dst>
+                </data>
+                <data>
                   <type>directory</type>
                   <src>${project.basedir}/src/main/systemd</src>
                   <mapper>
@@ -330,6 +350,25 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/main/launcher/CacheableJar.java</argument>
                 <argument>${project.build.directory}/lib/picocli-${picocli.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>openapi</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>io.stowage.api.OpenApi</argument>
+                <argument>${project.build.directory}/schema/openapi.json</argument>
               </arguments>
             </configuration>
           </execution>

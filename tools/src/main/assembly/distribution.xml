@@ -66,6 +66,14 @@
       <source>${project.build.directory}/generated-sources/license/THIRD-PARTY.txt</source>
       <outputDirectory>.</outputDirectory>
     </file>
+    <file>
+      <source>${project.build.directory}/schema/openapi.json</source>
+      <outputDirectory>schema</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/../codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml</source>
+      <outputDirectory>schema</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -93,6 +101,7 @@
       </includes>
       <excludes>
         <exclude>cpp/build*/**</exclude>
+        <exclude>**/node_modules/**</exclude>
       </excludes>
     </fileSet>
   </fileSets>

@@ -10,25 +10,33 @@ import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.HttpsSide;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.settings.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** A server as {@code stowage serve} makes it, whose HTTPS side can be replaced while it runs: by one with other limits, or with no memory. */
 final class DoorServer implements AutoCloseable {
+    static final int PORTS_APART = 10;
+
     private static final int SEND_BUFFER_BYTES = 4_096;
 
     private final StandaloneServer server;
@@ -61,6 +69,35 @@ final class DoorServer implements AutoCloseable {
                 own.certificate().toString(),
                 "tls.key",
                 own.key().toString()));
+    }
+
+    /** The settings of a member in this process. Each has ten ports from the one given. */
+    static ClusterMemberContext member(
+            final Path directory,
+            final List<Integer> ids,
+            final int id,
+            final int port,
+            final Secrets secrets,
+            final Authority.Issued own)
+            throws IOException {
+        final Path home = Files.createDirectory(directory.resolve("member-" + id));
+        write(home.resolve("secrets"), secrets);
+        final Map<String, String> told = settings(own, port + PORTS_APART * id + 1);
+        told.put("server.cluster-id", new UUID(1, 2).toString());
+        told.put(
+                "cluster.members",
+                ids.stream()
+                        .map(each -> each + "=localhost:" + (port + PORTS_APART * each))
+                        .collect(Collectors.joining(",")));
+        final ClusterMemberContext context = ServerSettings.memberContext(Settings.load(null, told), home, id)
+                .limits(Limits.small())
+                .idleStrategy(IdleStrategyKind.BACKOFF);
+        context.elections()
+                .electionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
+                .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(10));
+        context.media().livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
+        context.sessions().maxSessions(64);
+        return context;
     }
 
     static String bearer(final Secrets secrets, final Role role) {

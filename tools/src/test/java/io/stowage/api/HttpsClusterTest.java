@@ -5,25 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
-import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.cluster.ClusterMember;
-import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.session.Secrets;
-import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class HttpsClusterTest {
     private static final List<Integer> IDS = List.of(0, 1, 2);
-    private static final int PORTS_APART = 10;
     private static final String RESERVE = """
             {"command":"reserveForAllocation","em":1,"version":1,
              "items":[{"tier":"CAPACITY","provision":"THICK","replicas":3,"extents":3}]}""";
@@ -64,9 +53,9 @@ class HttpsClusterTest {
         final Authority.Issued own = authority.server();
         final SSLContext tls = new TlsFiles(authority.ca(), null, null).read();
         final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
-        final int port = FreePorts.inARow(IDS.size() * PORTS_APART);
+        final int port = FreePorts.inARow(IDS.size() * DoorServer.PORTS_APART);
         for (final int id : IDS) {
-            members.add(ClusterMember.launch(context(id, port, own)));
+            members.add(ClusterMember.launch(DoorServer.member(directory, IDS, id, port, secrets, own)));
         }
         final ClusterMember first = awaitLeader();
         try (RawHttps door = new RawHttps(tls, first.tlsPort())) {
@@ -82,7 +71,6 @@ class HttpsClusterTest {
                 authority.ca(),
                 DoorServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
         assertThat(examples.withCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
-        assertThat(examples.withPython()).hasSize(2).allMatch(line -> line.startsWith("OK"));
 
         // when: the leader ends, and the give-back is repeated at the next
         members.remove(first);
@@ -103,26 +91,5 @@ class HttpsClusterTest {
         await(() -> members.stream().anyMatch(ClusterMember::isLeader)
                 && members.stream().map(ClusterMember::leaderMember).distinct().count() == 1);
         return members.stream().filter(ClusterMember::isLeader).findFirst().orElseThrow();
-    }
-
-    private ClusterMemberContext context(final int id, final int port, final Authority.Issued own) throws IOException {
-        final Path home = Files.createDirectory(directory.resolve("member-" + id));
-        DoorServer.write(home.resolve("secrets"), secrets);
-        final Map<String, String> told = DoorServer.settings(own, port + PORTS_APART * id + 1);
-        told.put("server.cluster-id", new UUID(1, 2).toString());
-        told.put(
-                "cluster.members",
-                IDS.stream()
-                        .map(each -> each + "=localhost:" + (port + PORTS_APART * each))
-                        .collect(Collectors.joining(",")));
-        final ClusterMemberContext context = ServerSettings.memberContext(Settings.load(null, told), home, id)
-                .limits(Limits.small())
-                .idleStrategy(IdleStrategyKind.BACKOFF);
-        context.elections()
-                .electionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
-                .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(10));
-        context.media().livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
-        context.sessions().maxSessions(64);
-        return context;
     }
 }

@@ -65,13 +65,21 @@ final class RawHttps implements AutoCloseable {
     }
 
     RawHttps sendPost(final byte[] body, final String... headers) {
-        final String head = head("POST /v1", headers);
+        return sendPost("/v1", body, headers);
+    }
+
+    RawHttps sendPost(final String path, final byte[] body, final String... headers) {
+        final String head = head("POST " + path, headers);
         return send(head.substring(0, head.length() - 2) + "Content-Length: " + body.length + "\r\n\r\n")
                 .send(body);
     }
 
     Response post(final String line, final String... headers) {
         return sendPost(line.getBytes(StandardCharsets.UTF_8), headers).read();
+    }
+
+    Response postTo(final String path, final String body, final String... headers) {
+        return sendPost(path, body.getBytes(StandardCharsets.UTF_8), headers).read();
     }
 
     Response get(final String path, final String... headers) {

@@ -37,6 +37,11 @@ public final class Templates {
         return templateId >= FIRST_REPLY && templateId < FIRST_EVENT;
     }
 
+    /** Whether the server sends it unasked. */
+    public static boolean isEvent(final int templateId) {
+        return templateId >= FIRST_EVENT && templateId < FIRST_HOST_ENTRY;
+    }
+
     /** Whether the host itself writes it into the log: true for entries that no client sends. */
     public static boolean isHostEntry(final int templateId) {
         return templateId >= FIRST_HOST_ENTRY;

@@ -11,6 +11,7 @@ final class BadLine extends RuntimeException {
     private static final int LONGEST_REPLY = 1_000;
 
     private final String text;
+    private String field = "";
 
     BadLine(final String text) {
         this(text, "");
@@ -20,6 +21,21 @@ final class BadLine extends RuntimeException {
     BadLine(final String text, final Object reply) {
         super(cut(text, LONGEST) + cut(reply.toString(), LONGEST_REPLY));
         this.text = String.valueOf(getMessage());
+    }
+
+    /** A fault of one field, given by its path, as in {@code rows[3].bytes}. */
+    static BadLine ofField(final String path, final String fault) {
+        return new BadLine("field '" + path + "' " + fault).at(path);
+    }
+
+    BadLine at(final String path) {
+        field = brief(path);
+        return this;
+    }
+
+    /** Empty if no single field is at fault. */
+    String field() {
+        return field;
     }
 
     String text() {

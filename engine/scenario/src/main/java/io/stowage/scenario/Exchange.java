@@ -43,6 +43,14 @@ final class Exchange {
         this.target = target;
     }
 
+    FrameTarget target() {
+        return target;
+    }
+
+    long lastFound() {
+        return reader.lastFound();
+    }
+
     Memory memory() {
         return memory;
     }

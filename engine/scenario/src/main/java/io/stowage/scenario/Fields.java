@@ -16,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class Fields {
     private static final int MOST_TO_LIST = 10;
     static final long UINT8_MAX = 254;
-    static final long UINT16_MAX = 65_534;
     static final long UINT32_MAX = 0xFFFF_FFFEL;
 
     private final JsonNode node;
@@ -35,12 +34,14 @@ final class Fields {
      */
     static Fields of(final JsonNode node, final String path, final Collection<String> known) {
         if (!node.isObject()) {
-            final String name = path.isEmpty() ? "the line" : "'" + path.substring(0, path.length() - 1) + "'";
-            throw new BadLine(name + " must be a JSON object, found " + node);
+            final String own = path.isEmpty() ? "" : path.substring(0, path.length() - 1);
+            throw new BadLine((own.isEmpty() ? "the line" : "'" + own + "'") + " must be a JSON object, found " + node)
+                    .at(own);
         }
         for (final String name : node.propertyNames()) {
             if (!known.contains(name)) {
-                throw new BadLine("unknown field '" + path + name + "'" + NearestName.hint(name, known));
+                throw new BadLine("unknown field '" + path + name + "'" + NearestName.hint(name, known))
+                        .at(path + name);
             }
         }
         return new Fields(node, path);
@@ -119,14 +120,28 @@ final class Fields {
 
     /** The name, which must be one of these. */
     String oneOf(final String name, final Collection<String> known) {
-        final JsonNode value = required(name);
+        return oneOf(name, required(name), known);
+    }
+
+    /** A list of such names, or a single one; none if the field is not there. */
+    List<String> manyOf(final String name, final Collection<String> known) {
+        if (node.path(name).isString()) {
+            return List.of(oneOf(name, known));
+        }
+        return elements(name).stream()
+                .map(value -> oneOf(name, value, known))
+                .distinct()
+                .toList();
+    }
+
+    private String oneOf(final String name, final JsonNode value, final Collection<String> known) {
         final String text = value.isString() ? value.stringValue() : "";
         if (known.contains(text)) {
             return text;
         }
         if (known.size() > MOST_TO_LIST && value.isString()) {
-            throw new BadLine("field '" + path + name + "' has the unknown value '" + BadLine.brief(text) + "'"
-                    + NearestName.hint(text, known));
+            throw BadLine.ofField(
+                    path + name, "has the unknown value '" + BadLine.brief(text) + "'" + NearestName.hint(text, known));
         }
         throw wrong(name, "one of " + String.join(", ", known), value);
     }
@@ -187,13 +202,13 @@ final class Fields {
     JsonNode required(final String name) {
         final JsonNode value = node.get(name);
         if (value == null) {
-            throw new BadLine("field '" + path + name + "' is missing");
+            throw BadLine.ofField(path + name, "is missing");
         }
         return value;
     }
 
     BadLine wrong(final String name, final String wanted, final Object found) {
-        return new BadLine("field '" + path + name + "' must be " + wanted + ", found " + found);
+        return BadLine.ofField(path + name, "must be " + wanted + ", found " + found);
     }
 
     private List<JsonNode> elements(final String name) {
@@ -214,8 +229,8 @@ final class Fields {
     private static long number(final JsonNode value, final String name, final long minimum, final long maximum) {
         final boolean isWhole = value.isIntegralNumber() && value.canConvertToLong();
         if (!isWhole || value.longValue() < minimum || value.longValue() > maximum) {
-            throw new BadLine("field '" + name + "' must be a whole number from " + minimum + " to " + maximum
-                    + ", found " + value);
+            throw BadLine.ofField(
+                    name, "must be a whole number from " + minimum + " to " + maximum + ", found " + value);
         }
         return value.longValue();
     }

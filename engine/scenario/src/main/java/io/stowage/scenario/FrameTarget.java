@@ -14,6 +14,9 @@ public interface FrameTarget {
      */
     DirectBuffer exchange(MutableDirectBuffer frame, int length);
 
+    /** A filter has dropped this many bytes of the last reply, which therefore take no memory. */
+    default void onRowsDropped(final int bytes) {}
+
     /** High half of the cluster's UUID: 0 together with {@link #clusterLow()} if the target fills it in. */
     default long clusterHigh() {
         return 0;

@@ -13,7 +13,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads a message's fields as JSON, under their names in the schema, but for its {@code header}. */
 final class FrameText {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
-    private static final String TIERS = "tiers";
 
     private final DirectBuffer frame;
     private final boolean isLine;
@@ -71,8 +70,8 @@ final class FrameText {
                 block(group, length, entries.addObject());
             }
         }
-        if (isLine && group.name().equals(TIERS)) {
-            target.set(TIERS, Shorthand.tiers(entries));
+        if (isLine && group.name().equals(Shorthand.TIERS)) {
+            target.set(Shorthand.TIERS, Shorthand.tiers(entries));
         } else if (!isLine || group.isRequired() || count > 0) {
             target.set(group.name(), entries);
         }

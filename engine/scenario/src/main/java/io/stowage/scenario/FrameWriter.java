@@ -11,8 +11,6 @@ import org.agrona.MutableDirectBuffer;
 /** Encodes the fields of a line as the message that it names, but for the message's {@code header}. */
 final class FrameWriter {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
-    private static final String TIERS = "tiers";
-    private static final String CHECKSUM = "checksum";
 
     private final MutableDirectBuffer buffer;
     private int limit;
@@ -55,7 +53,7 @@ final class FrameWriter {
         if (group.isRequired()) {
             fields.required(group.name());
         }
-        final List<Fields> entries = group.name().equals(TIERS)
+        final List<Fields> entries = group.name().equals(Shorthand.TIERS)
                 ? Shorthand.tiers(fields, group)
                 : fields.objects(group.name(), Shorthand.names(group));
         begin(group, entries.size());
@@ -94,7 +92,7 @@ final class FrameWriter {
             return;
         }
         switch (field.kind()) {
-            case NUMBER -> putNumber(field, offset, number(field, fields));
+            case NUMBER -> putNumber(field, offset, fields.number(name, field.minimum(), field.maximum()));
             case FLAG -> putNumber(field, offset, fields.flag(name) ? 1 : 0);
             case NAME_OF_VALUE ->
                 putNumber(
@@ -114,20 +112,6 @@ final class FrameWriter {
                 field.members().forEach(member -> put(member, members, offset + member.offset()));
             }
         }
-    }
-
-    private static long number(final SchemaField field, final Fields fields) {
-        final String name = field.name();
-        return switch (field.type()) {
-            case UINT8 -> fields.number(name, 0, Fields.UINT8_MAX);
-            case UINT16 -> fields.number(name, 0, Fields.UINT16_MAX);
-            case UINT32 -> fields.number(name, 0, Fields.UINT32_MAX);
-            case INT32 -> fields.number(name, -Integer.MAX_VALUE, Integer.MAX_VALUE);
-            // These have all 64 bits, which JSON's readers have as a signed number.
-            case UINT64 ->
-                name.equals(CHECKSUM) || name.equals(Shorthand.WIDTHS) ? fields.signed(name, 0) : fields.size(name);
-            default -> fields.signed(name, 0);
-        };
     }
 
     private void putNumber(final SchemaField field, final int offset, final long value) {

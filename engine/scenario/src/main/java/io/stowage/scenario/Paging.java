@@ -6,8 +6,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Listings that come in pages, as one. */
 final class Paging {
     static final String AFTER = "after";
+    static final String NEXT = "next";
     private static final String PAGE_SIZE = "pageSize";
-    private static final String NEXT = "next";
     private static final String ROWS = "rows";
 
     private Paging() {}
@@ -28,7 +28,19 @@ final class Paging {
 
     private static ObjectNode page(
             final SchemaMessage query, final Fields fields, final Exchange exchange, final long after) {
-        return exchange.send(query, fields.with(AFTER, after).with(PAGE_SIZE, 0));
+        return page(query, fields.with(AFTER, after).with(PAGE_SIZE, 0), exchange);
+    }
+
+    /** The page that the fields ask for, without the rows that they filter out. */
+    static ObjectNode page(final SchemaMessage query, final Fields fields, final Exchange exchange) {
+        final RowFilter filter = new RowFilter(query, fields);
+        final ObjectNode page = exchange.send(query, fields);
+        if (page.get(ROWS) instanceof ArrayNode rows) {
+            final int count = rows.size();
+            rows.removeIf(row -> !filter.keeps(row));
+            exchange.target().onRowsDropped((count - rows.size()) * RowFilter.rowBytes());
+        }
+        return page;
     }
 
     private static long takeNext(final ObjectNode page) {

@@ -19,13 +19,19 @@ import tools.jackson.databind.node.ObjectNode;
  * reply under their names in the schema.
  */
 final class ReplyReader {
-    private static final String CLUSTER_HIGH = "clusterHigh";
-    private static final String HASH = "hash";
+    static final String CLUSTER_HIGH = "clusterHigh";
+    static final String CLUSTER_LOW = "clusterLow";
+    static final String HASH = "hash";
+    static final String STATE_HASH = "stateHash";
+    static final String FUNNEL = "funnel";
+    static final String SEGMENTS_PER_EXTENT = "segmentsPerExtent";
+    static final String LOCATIONS = "locations";
+
     private static final String RESULT = "result";
-    private static final String SEGMENTS_PER_EXTENT = "segmentsPerExtent";
 
     private final FrameReader frame = new FrameReader();
     private final ReplyHeaderDecoder header = new ReplyHeaderDecoder();
+    private long lastFound;
 
     ObjectNode read(final DirectBuffer buffer) {
         if (!frame.wrap(buffer, 0, buffer.capacity())) {
@@ -34,15 +40,21 @@ final class ReplyReader {
         final ObjectNode fields = JsonNodeFactory.instance.objectNode();
         FrameText.putAll(SchemaMessage.of(frame.templateId()), buffer, fields);
         header.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
-        final ObjectNode reply = begin(take(fields, "expected"), take(fields, "found"));
+        lastFound = take(fields, "found");
+        final ObjectNode reply = begin(take(fields, "expected"), lastFound);
         if (fields.has(CLUSTER_HIGH)) {
-            reply.put(Exchange.CLUSTER, new UUID(take(fields, CLUSTER_HIGH), take(fields, "clusterLow")).toString());
+            reply.put(Exchange.CLUSTER, new UUID(take(fields, CLUSTER_HIGH), take(fields, CLUSTER_LOW)).toString());
         } else if (fields.has(HASH)) {
-            reply.put("stateHash", HexFormat.of().toHexDigits(take(fields, HASH)));
+            reply.put(STATE_HASH, HexFormat.of().toHexDigits(take(fields, HASH)));
         } else if (fields.has("items")) {
             fields.get("items").forEach(item -> tellItem((ObjectNode) item));
         }
         return reply.setAll(fields);
+    }
+
+    /** The figure of the last reply. Its JSON has it only together with a reason. */
+    long lastFound() {
+        return lastFound;
     }
 
     static boolean isOk(final ObjectNode reply) {
@@ -71,12 +83,12 @@ final class ReplyReader {
     /** Of a reservation: how chunks were sorted out matters where too few were left, and its places come extent by extent. */
     private static void tellItem(final ObjectNode item) {
         if (isOk(item.get(RESULT))) {
-            item.remove("funnel");
+            item.remove(FUNNEL);
         }
         if (item.has(SEGMENTS_PER_EXTENT)) {
             final long segmentsPerExtent = take(item, SEGMENTS_PER_EXTENT);
             final JsonNode chunks = item.remove("chunks");
-            final ArrayNode locations = item.putArray("locations");
+            final ArrayNode locations = item.putArray(LOCATIONS);
             ArrayNode extent = locations;
             for (int segment = 0; segment < chunks.size(); segment++) {
                 if (segment % segmentsPerExtent == 0) {

@@ -7,8 +7,11 @@ import io.stowage.codecs.wire.Templates;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,7 +24,9 @@ public final class RequestLine {
     private static final String FENCE = "fence";
     private static final List<String> STEERING_LINES = List.of("tick", "restart", "verify", "expect", "comment");
     private static final List<String> STEERING_FIELDS = List.of(Exchange.SESSION, Exchange.CORRELATION_ID);
-    private static final Map<String, SchemaMessage> MESSAGES = messages();
+
+    /** The commands and queries, by name. */
+    static final Map<String, SchemaMessage> MESSAGES = messages();
 
     private final JsonNode json;
     private final ScenarioCommand command;
@@ -48,16 +53,48 @@ public final class RequestLine {
         }
         refuseIf(fields.has(Paging.AFTER) && !message.body().has(Paging.AFTER), "field 'after'");
         if (command.fields().contains(Exchange.EM) && !fields.has(Exchange.EM)) {
-            throw new BadLine("field 'em' is missing; each request names its extent manager");
+            throw BadLine.ofField(Exchange.EM, "is missing; each request names its extent manager");
         }
         if ("last".equals(json.path(FENCE).stringValue(""))) {
-            throw new BadLine("field 'fence' cannot be \"last\" in a request; return the fence of the last answer");
+            throw BadLine.ofField(FENCE, "cannot be \"last\" in a request; return the fence of the last answer");
         }
     }
 
     /** Reads a request, which may be spread over several lines of text. */
     public static RequestLine parse(final String text) {
         return checked(() -> new RequestLine(ScenarioRunner.parse(text)));
+    }
+
+    /** Reads the fields of a command whose name was given apart from them. */
+    public static RequestLine parse(final String name, final String text) {
+        return checked(() -> {
+            if (!(ScenarioRunner.parse(text) instanceof ObjectNode json)) {
+                throw new BadLine("the body must be a JSON object with the fields of the command");
+            }
+            if (json.has(COMMAND) && !name.equals(json.get(COMMAND).stringValue(""))) {
+                throw BadLine.ofField(COMMAND, "names another command than the address; leave it out");
+            }
+            return new RequestLine(json.put(COMMAND, name));
+        });
+    }
+
+    /** Whether the name is that of a query rather than a command. Refuses any other name. */
+    public static boolean isQuery(final String name) {
+        final SchemaMessage known = MESSAGES.get(name);
+        return Templates.isQuery(
+                known != null
+                        ? known.templateId()
+                        : of(JsonNodeFactory.instance.objectNode().put(COMMAND, name))
+                                .templateId());
+    }
+
+    /** The fields of a known query that are lists. */
+    public static List<String> listsOf(final String query) {
+        final SchemaMessage known = Objects.requireNonNull(MESSAGES.get(query), query);
+        return Stream.concat(
+                        known.body().groups().stream().map(SchemaBlock::name),
+                        RowFilter.fieldsOf(known).stream().map(SchemaField::name))
+                .toList();
     }
 
     /** A request that is JSON already. */
@@ -102,9 +139,13 @@ public final class RequestLine {
             final Fields sent = fields.has(Exchange.ROLE) ? fields : fields.with(Exchange.ROLE, role.name());
             final Exchange exchange = new Exchange(target);
             // A page of the space is of all chunks, unless the line names one.
-            return sent.has(Paging.AFTER)
-                    ? exchange.send(message, sent.has(Exchange.CHUNK) ? sent : sent.with(Exchange.CHUNK, 0))
+            final ObjectNode reply = sent.has(Paging.AFTER)
+                    ? Paging.page(message, sent.has(Exchange.CHUNK) ? sent : sent.with(Exchange.CHUNK, 0), exchange)
                     : command.step().run(sent, exchange);
+            if (!ReplyReader.isOk(reply)) {
+                RefusedField.name(json, reply, exchange.lastFound());
+            }
+            return reply;
         });
     }
 
@@ -124,7 +165,7 @@ public final class RequestLine {
         try {
             return step.get();
         } catch (final BadLine wrong) {
-            throw new ScenarioException(wrong.text());
+            throw new ScenarioException(wrong);
         }
     }
 
@@ -135,7 +176,7 @@ public final class RequestLine {
                 messages.put(ScenarioCommand.nameOf(message), message);
             }
         }
-        messages.put("reportSpace", SchemaMessage.of(ReportSpaceRowsDecoder.TEMPLATE_ID));
+        messages.put(SpecialCommands.REPORT_SPACE, SchemaMessage.of(ReportSpaceRowsDecoder.TEMPLATE_ID));
         return Map.copyOf(messages);
     }
 }

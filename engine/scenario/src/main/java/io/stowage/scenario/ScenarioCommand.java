@@ -51,6 +51,7 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
     static ScenarioCommand of(final String name, final SchemaMessage message, final Step step) {
         final Set<String> fields = new HashSet<>(Exchange.FIELDS);
         fields.addAll(Shorthand.names(message.body()));
+        RowFilter.fieldsOf(message).forEach(state -> fields.add(state.name()));
         if (Sender.of(message.templateId()) == Sender.EXTENT_MANAGER) {
             fields.add(Exchange.EM);
         } else if (message.templateId() == RegisterChunkDecoder.TEMPLATE_ID) {

@@ -11,12 +11,19 @@ import uk.co.real_logic.sbe.ir.Token;
  * The fields of a message, or of an entry of a group, and the groups behind them.
  *
  * @param name       of the message or group.
+ * @param description for the OpenAPI description.
  * @param length     of the fields, bytes.
  * @param isRequired whether a line must have the group.
  * @param fields     without the header of a message, in the order of JSON.
  * @param groups     in the order of the frame.
  */
-record SchemaBlock(String name, int length, boolean isRequired, List<SchemaField> fields, List<SchemaBlock> groups) {
+record SchemaBlock(
+        String name,
+        String description,
+        int length,
+        boolean isRequired,
+        List<SchemaField> fields,
+        List<SchemaBlock> groups) {
     private static final Set<String> HEADERS = Set.of("CommandHeader", "ReplyHeader");
 
     /**
@@ -36,13 +43,14 @@ record SchemaBlock(String name, int length, boolean isRequired, List<SchemaField
                 groups.add(of(path + "." + token.name(), tokens.subList(i, end)));
             } else if (token.signal() == Signal.BEGIN_FIELD
                     && !HEADERS.contains(tokens.get(i + 1).name())) {
-                fields.add(SchemaField.of(path, token.name(), tokens.subList(i + 1, end - 1)));
+                fields.add(SchemaField.of(path, token, tokens.subList(i + 1, end - 1)));
             }
             i = end;
         }
         fields.sort(Comparator.comparingInt(field -> Shorthand.rank(field.name())));
         return new SchemaBlock(
                 block.name(),
+                SchemaField.descriptionOf(block),
                 block.encodedLength(),
                 Shorthand.isRequired(path, block.name()),
                 List.copyOf(fields),

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
@@ -14,6 +15,8 @@ import uk.co.real_logic.sbe.ir.Token;
  * A field of a message, or of an entry of a group.
  *
  * @param name       in the schema, and in JSON.
+ * @param description for the OpenAPI description.
+ * @param token      of its type.
  * @param kind       what its value looks like in JSON.
  * @param offset     from the start of its block, bytes.
  * @param length     of the value, bytes.
@@ -21,10 +24,13 @@ import uk.co.real_logic.sbe.ir.Token;
  * @param isOptional whether the schema has a number for "not sent".
  * @param isRequired whether a line must have it.
  * @param values     of an enumeration.
+ * @param meanings   of those values.
  * @param members    of a composite.
  */
 record SchemaField(
         String name,
+        String description,
+        Token token,
         Kind kind,
         int offset,
         int length,
@@ -32,6 +38,7 @@ record SchemaField(
         boolean isOptional,
         boolean isRequired,
         Map<String, Long> values,
+        Map<String, String> meanings,
         List<SchemaField> members) {
     /** What a value looks like in JSON. */
     enum Kind {
@@ -48,11 +55,14 @@ record SchemaField(
      *
      * @param path of the block that it stands in.
      */
-    static SchemaField of(final String path, final String name, final List<Token> tokens) {
+    static SchemaField of(final String path, final Token field, final List<Token> tokens) {
+        final String name = field.name();
         final Token type = tokens.getFirst();
         final Kind kind = kind(type);
         return new SchemaField(
                 name,
+                descriptionOf(field),
+                type,
                 kind,
                 type.offset(),
                 type.encodedLength(),
@@ -61,8 +71,36 @@ record SchemaField(
                         : type.encoding().primitiveType(),
                 type.isOptionalEncoding(),
                 Shorthand.isRequired(path + "." + name, name),
-                values(tokens),
+                byValue(tokens, value -> value.encoding().constValue().longValue()),
+                byValue(tokens, SchemaField::descriptionOf),
                 kind == Kind.OBJECT ? members(path, tokens) : List.of());
+    }
+
+    static String descriptionOf(final Token token) {
+        return Objects.requireNonNullElse(token.description(), "");
+    }
+
+    String typeName() {
+        return token.applicableTypeName();
+    }
+
+    String typeDescription() {
+        return descriptionOf(token);
+    }
+
+    /** The smallest number that a line may give. A set of 64 bits is a signed number in JSON. */
+    long minimum() {
+        return switch (type) {
+            case UINT8, UINT16, UINT32 -> 0;
+            case UINT64 -> name.equals("checksum") || name.equals(Shorthand.WIDTHS) ? Long.MIN_VALUE : 0;
+            case INT64 -> Long.MIN_VALUE;
+            default -> -maximum();
+        };
+    }
+
+    /** The largest number that a line may give. */
+    long maximum() {
+        return type == PrimitiveType.UINT64 ? Long.MAX_VALUE : type.maxValue().longValue();
     }
 
     /** The value if nothing was said. */
@@ -93,11 +131,11 @@ record SchemaField(
         };
     }
 
-    private static Map<String, Long> values(final List<Token> tokens) {
-        final Map<String, Long> values = new LinkedHashMap<>();
+    private static <T> Map<String, T> byValue(final List<Token> tokens, final Function<Token, T> property) {
+        final Map<String, T> values = new LinkedHashMap<>();
         for (final Token token : tokens) {
             if (token.signal() == Signal.VALID_VALUE) {
-                values.put(token.name(), token.encoding().constValue().longValue());
+                values.put(token.name(), property.apply(token));
             }
         }
         return Collections.unmodifiableMap(values);
@@ -108,7 +146,7 @@ record SchemaField(
         int i = 1;
         while (i < tokens.size() - 1) {
             final int end = i + tokens.get(i).componentTokenCount();
-            members.add(of(path, tokens.get(i).name(), tokens.subList(i, end)));
+            members.add(of(path, tokens.get(i), tokens.subList(i, end)));
             i = end;
         }
         return List.copyOf(members);

@@ -15,17 +15,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Where lines and replies say it in another way than the schema: what may be left out, {@code "ec":"4+2"}, the tiers of a keepalive, and sets of widths. */
 final class Shorthand {
-    private static final String EC = "ec";
-    private static final String EC_DATA = "ecData";
-    private static final String EC_PARITY = "ecParity";
-    private static final String REPLICAS = "replicas";
+    static final String EC = "ec";
+    static final String EC_DATA = "ecData";
+    static final String EC_PARITY = "ecParity";
+    static final String REPLICAS = "replicas";
 
     /** Of the extents that a report is about: a set of bits in the schema, a list in a line. */
     static final String WIDTHS = "widths";
 
     private static final String TIER = "tier";
-    private static final String THIN_USED = "thinUsed";
-    private static final List<String> PRIORITIES = Fields.namesOf(Priority.class);
+    static final String THIN_USED = "thinUsed";
+    static final String TIERS = "tiers";
+    static final Set<String> TIER_FIELDS = Set.of("total", "failed", THIN_USED);
+    static final List<String> PRIORITIES = Fields.namesOf(Priority.class);
 
     /**
      * What a line must say: by name, or by name within its message. All else may be left out, so that lines which were written before
@@ -62,7 +64,7 @@ final class Shorthand {
             "rows",
             "members",
             "ems",
-            "tiers",
+            TIERS,
             "chunks",
             "CreatePool.name",
             "RemovePool.pool",
@@ -151,7 +153,7 @@ final class Shorthand {
         final Fields tiers = keepAlive.object(group.name(), names);
         for (final String name : names) {
             if (tiers.has(name)) {
-                Fields row = tiers.object(name, Set.of("total", "failed", THIN_USED));
+                Fields row = tiers.object(name, TIER_FIELDS);
                 if (row.has(THIN_USED)) {
                     final Fields used = row.object(THIN_USED, PRIORITIES);
                     for (final String priority : PRIORITIES) {

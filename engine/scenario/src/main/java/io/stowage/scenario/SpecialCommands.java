@@ -18,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Commands that use what the lines before have told, or that are several messages. */
 final class SpecialCommands {
+    static final String REPORT_SPACE = "reportSpace";
+
     private static final int ROWS_PER_FRAGMENT = 256;
     private static final String CHUNK = "chunk";
     private static final String FENCE = "fence";
@@ -38,9 +40,9 @@ final class SpecialCommands {
                     ask.run(fields.with(Exchange.EM, Integer.toUnsignedLong(exchange.em(fields))), exchange));
         });
         commands.put(
-                "reportSpace",
+                REPORT_SPACE,
                 ScenarioCommand.of(
-                                "reportSpace",
+                                REPORT_SPACE,
                                 SchemaMessage.of(ReportSpaceRowsDecoder.TEMPLATE_ID),
                                 SpecialCommands::reportSpace)
                         .and(Shorthand.WIDTHS));

@@ -63,6 +63,11 @@ final class Conversation implements FrameTarget {
         return reply;
     }
 
+    @Override
+    public void onRowsDropped(final int bytes) {
+        listingBytes -= bytes;
+    }
+
     /** What the door itself has to know. */
     BlockingQueries queries() {
         return BlockingQueries.over((frame, length) -> {

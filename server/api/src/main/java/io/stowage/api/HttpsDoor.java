@@ -30,10 +30,12 @@ public final class HttpsDoor implements HttpsSide {
     private final HttpsLimits limits;
     private final Credentials credentials;
     private final Map<Role, Share> shares = new EnumMap<>(Role.class);
+    private final Map<Role, Share> pollShares = new EnumMap<>(Role.class);
     private final ThreadPoolExecutor threads;
     private final KeptSessions sessions;
     private final HttpsRequests requests;
     private final ClusterRequests cluster;
+    private final EventFeed events;
 
     /** A request that was let in, and has a place until that is left. */
     record Admitted(List<Role> roles, RequestHead head, String target, Share.Place place) {}
@@ -64,6 +66,7 @@ public final class HttpsDoor implements HttpsSide {
                 threads);
         requests = new HttpsRequests(sessions, limits);
         cluster = new ClusterRequests(host, limits, configuration);
+        events = new EventFeed(host);
     }
 
     @Override
@@ -77,26 +80,19 @@ public final class HttpsDoor implements HttpsSide {
         final List<Role> roles = credentials.rolesOf(request.headers(), caller.address(), caller.certified());
         caller.admit();
         final RequestHead head = RequestHead.of(request);
-        final ClusterRoute route = head.route();
-        if ((route == null || route.needsLeader()) && !host.isLeading()) {
+        if (head.needsLeader() && !host.isLeading()) {
             throw toLeader(request.uri());
         }
-        return new Admitted(
-                roles,
-                head,
-                request.uri(),
-                shares.computeIfAbsent(roles.getFirst(), role -> new Share(limits))
-                        .enter());
+        final Share share = head.isForEvents()
+                ? pollShares.computeIfAbsent(roles.getFirst(), role -> new Share(limits, EventFeed.MAX_POLLS))
+                : shares.computeIfAbsent(roles.getFirst(), role -> new Share(limits, limits.requests()));
+        return new Admitted(roles, head, request.uri(), share.enter());
     }
 
     /** Does not wait. Whatever happens, there is an answer. */
     CompletableFuture<Answer> answer(final Admitted request, final byte[] body) {
-        final ClusterRoute route = request.head().route();
         return CompletableFuture.supplyAsync(
-                        () -> route == null
-                                ? requests.answer(request.roles(), request.head(), body, request.place())
-                                : cluster.answer(route, request.roles(), request.head(), request.place()),
-                        threads)
+                        () -> route(request, body), request.head().isForEvents() ? Thread::startVirtualThread : threads)
                 .thenApply(answer ->
                         isOfLostLeadership(answer) ? toLeader(request.target()).answer() : answer)
                 .exceptionally(failure -> {
@@ -104,6 +100,20 @@ public final class HttpsDoor implements HttpsSide {
                     return Refused.unknown("the request failed inside the server; see the server's log")
                             .answer();
                 });
+    }
+
+    private Answer route(final Admitted request, final byte[] body) {
+        final RequestHead head = request.head();
+        final ClusterRoute route = head.route();
+        if (route != null) {
+            return cluster.answer(route, request.roles(), head, request.place());
+        }
+        if (head.isForEvents()) {
+            return events.answer(request.roles(), head, request.place());
+        }
+        return head.isForDescription()
+                ? OpenApi.answer()
+                : requests.answer(request.roles(), head, body, request.place());
     }
 
     /** Nothing was done, and the reason that it gives, such as a session that could not be opened, would mislead. */
@@ -139,6 +149,7 @@ public final class HttpsDoor implements HttpsSide {
     /** Returns when all sessions have ended, for the host closes their Aeron client next. */
     @Override
     public void close() {
+        events.stop();
         sessions.stop();
         threads.shutdown();
         try {

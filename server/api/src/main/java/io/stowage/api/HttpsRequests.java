@@ -54,7 +54,8 @@ final class HttpsRequests {
         } catch (final Refused refused) {
             return refused.answer();
         } catch (final ScenarioException wrong) {
-            return Refused.malformed(String.valueOf(wrong.getMessage())).answer();
+            return Refused.malformedField(wrong.field(), String.valueOf(wrong.getMessage()))
+                    .answer();
         } catch (final StowageException ownQueryRefused) {
             return Refused.busy(String.valueOf(ownQueryRefused.getMessage())).answer();
         }

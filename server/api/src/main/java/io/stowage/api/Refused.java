@@ -2,6 +2,7 @@ package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.ResultCode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Ends a request early, with its answer. */
 final class Refused extends RuntimeException {
@@ -25,6 +26,13 @@ final class Refused extends RuntimeException {
 
     static Refused malformed(final String message) {
         return malformed(HttpResponseStatus.BAD_REQUEST, message);
+    }
+
+    /** The field is a path such as {@code rows[3].bytes}, or empty. */
+    static Refused malformedField(final String field, final String message) {
+        final ObjectNode line = Answer.line(ResultCode.MALFORMED.name(), message);
+        return new Refused(
+                Answer.of(HttpResponseStatus.BAD_REQUEST, field.isEmpty() ? line : line.put("field", field)));
     }
 
     /** Nothing was changed, and a later try may succeed. */

@@ -6,7 +6,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.stowage.codecs.wire.Templates;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.scenario.RequestLine;
 import java.io.ByteArrayInputStream;
@@ -18,25 +17,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the headers of a request ask for, and how its line is found: in the body of {@code POST /v1}, or in the address of {@code GET /v1/QUERY}.
+ * What the headers of a request ask for, and how its line is found: in the body of {@code POST /v1} or {@code POST /v1/COMMAND}, or in the address of
+ * {@code GET /v1/QUERY}.
  *
- * @param query      that a GET names; empty for a POST.
+ * @param name       behind {@code /v1/}; empty if the body names the command.
  * @param parameters of a GET.
  * @param key        its Idempotency-Key; empty: none.
- * @param route      if the request is not for the engine; else null.
+ * @param route      if the request is for the cluster; else null.
  */
 record RequestHead(
-        String query,
+        HttpMethod method,
+        String name,
         Map<String, List<String>> parameters,
         String key,
         @Nullable ClusterRoute route) {
     private static final String ROOT = "/v1";
-    private static final String USAGE = "POST a line to " + ROOT + ", or GET a query, as in " + ROOT + "/status";
+    private static final String USAGE =
+            "POST a command to /v1/COMMAND, or GET a query, as in /v1/status; /v1/openapi.json lists them";
     private static final List<HttpMethod> COMMAND_METHODS = List.of(HttpMethod.POST);
     private static final List<HttpMethod> QUERY_METHODS = List.of(HttpMethod.GET, HttpMethod.HEAD);
     private static final int LONGEST_KEY = 255;
@@ -63,57 +68,110 @@ record RequestHead(
                     .orElseThrow(() -> wrongMethod(
                             routes.stream().map(ClusterRoute::method).toList(),
                             path + " does not take " + request.method()));
-            return new RequestHead("", parameters, "", route);
+            return new RequestHead(request.method(), "", parameters, "", route);
         }
-        final String query = path.substring(ROOT.length()).replace("/", "");
-        final List<HttpMethod> methods = query.isEmpty() ? COMMAND_METHODS : QUERY_METHODS;
-        if (!methods.contains(request.method())) {
-            throw wrongMethod(methods, USAGE);
+        final String name = path.substring(ROOT.length()).replace("/", "");
+        final RequestHead head = new RequestHead(request.method(), name, parameters, keyOf(request.headers()), null);
+        // Other names need the schema, which is not loaded on the listener's thread.
+        if (name.isEmpty()) {
+            head.requireMethod(COMMAND_METHODS, USAGE);
+        } else if (head.isForEvents() || head.isForDescription()) {
+            head.requireMethod(QUERY_METHODS, path + " takes only GET");
         }
-        if (query.isEmpty() && !parameters.isEmpty()) {
+        if (request.method().equals(HttpMethod.POST) && !parameters.isEmpty()) {
             throw Refused.malformed("a POST has its fields in the body, and none in the address");
         }
         requirePlainBody(request.headers());
-        return new RequestHead(query, parameters, keyOf(request.headers()), null);
+        return head;
+    }
+
+    boolean isForEvents() {
+        return name.equals(EventFeed.NAME);
+    }
+
+    boolean isForDescription() {
+        return name.equals(OpenApi.NAME);
+    }
+
+    boolean needsLeader() {
+        return route == null ? !isForDescription() : route.needsLeader();
     }
 
     /** A parameter that the route requires. */
-    long number(final String name) {
-        final List<String> values = parameters.getOrDefault(name, List.of());
+    long number(final String parameter) {
+        final List<String> values = parameters.getOrDefault(parameter, List.of());
         if (values.size() != 1 || !values.getFirst().matches("\\d{1,18}")) {
-            throw Refused.malformed("the address needs '" + name + "' once, with a whole number");
+            throw Refused.malformedField(parameter, "the address needs '" + parameter + "' once, with a whole number");
         }
         return Long.parseLong(values.getFirst());
     }
 
+    /** A parameter that may be left out. */
+    long number(final String parameter, final long minimum, final long maximum, final long otherwise) {
+        if (!parameters.containsKey(parameter)) {
+            return otherwise;
+        }
+        final long number = number(parameter);
+        if (number < minimum || number > maximum) {
+            throw Refused.malformedField(
+                    parameter, "'" + parameter + "' must be from " + minimum + " to " + maximum + ", found " + number);
+        }
+        return number;
+    }
+
+    void requireOnly(final List<String> known) {
+        for (final String parameter : parameters.keySet()) {
+            if (!known.contains(parameter)) {
+                throw Refused.malformedField(
+                        parameter, "unknown parameter '" + parameter + "'; there are " + String.join(", ", known));
+            }
+        }
+    }
+
     RequestLine line(final byte[] body) {
-        if (query.isEmpty()) {
+        if (name.isEmpty()) {
             return RequestLine.parse(textOf(body));
         }
+        if (!RequestLine.isQuery(name)) {
+            requireMethod(COMMAND_METHODS, "'" + name + "' changes the state; POST its fields to this address");
+            return RequestLine.parse(name, body.length == 0 ? "{}" : textOf(body));
+        }
+        requireMethod(QUERY_METHODS, "'" + name + "' is a query; GET it, with its fields in the address");
         if (body.length > 0) {
             throw Refused.malformed("a GET has its fields in the address, and no body");
         }
-        final ObjectNode json = JsonNodeFactory.instance.objectNode().put("command", query);
-        parameters.forEach((name, values) -> put(json, name, values));
-        final RequestLine line = RequestLine.of(json);
-        if (!Templates.isQuery(line.templateId())) {
-            throw wrongMethod(COMMAND_METHODS, "'" + query + "' changes the state; POST its line to " + ROOT);
-        }
-        return line;
+        final ObjectNode json = JsonNodeFactory.instance.objectNode().put("command", name);
+        RequestLine.listsOf(name).forEach(json::putArray);
+        parameters.forEach((field, values) -> put(json, field, values));
+        return RequestLine.of(json);
     }
 
-    private static void put(final ObjectNode json, final String name, final List<String> values) {
-        if (values.size() > 1 || json.has(name)) {
-            throw Refused.malformed("the address names '" + name + "' twice");
+    private void requireMethod(final List<HttpMethod> right, final String message) {
+        if (!right.contains(method)) {
+            throw wrongMethod(right, message);
         }
-        final String value = values.getFirst();
-        if (NUMBER.matcher(value).matches()) {
-            json.put(name, new BigInteger(value));
-        } else if (value.equals("true") || value.equals("false")) {
-            json.put(name, value.equals("true"));
+    }
+
+    /** A list is given by repeating its name, or with commas. */
+    private static void put(final ObjectNode json, final String field, final List<String> values) {
+        if (json.get(field) instanceof ArrayNode list) {
+            values.stream()
+                    .flatMap(value -> Stream.of(value.split(",", -1)))
+                    .forEach(value -> list.add(valueOf(value.strip())));
+        } else if (values.size() > 1 || json.has(field)) {
+            throw Refused.malformedField(field, "the address names '" + field + "' twice");
         } else {
-            json.put(name, value);
+            json.set(field, valueOf(values.getFirst()));
         }
+    }
+
+    private static JsonNode valueOf(final String text) {
+        if (NUMBER.matcher(text).matches()) {
+            return JsonNodeFactory.instance.numberNode(new BigInteger(text));
+        }
+        return text.equals("true") || text.equals("false")
+                ? JsonNodeFactory.instance.booleanNode(text.equals("true"))
+                : JsonNodeFactory.instance.stringNode(text);
     }
 
     private static Refused wrongMethod(final List<HttpMethod> right, final String message) {

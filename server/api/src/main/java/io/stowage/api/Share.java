@@ -6,16 +6,18 @@ final class Share {
     private static final int SMALL_BYTES = 16 << 10;
 
     private final HttpsLimits limits;
+    private final int maxRequests;
     private int requests;
     private long bytes;
 
-    Share(final HttpsLimits limits) {
+    Share(final HttpsLimits limits, final int maxRequests) {
         this.limits = limits;
+        this.maxRequests = maxRequests;
     }
 
     /** A place for one more request. */
     synchronized Place enter() {
-        if (requests == limits.requests()) {
+        if (requests == maxRequests) {
             throw Refused.busy(requests + " requests of this role are under way, the most that are taken");
         }
         requests++;

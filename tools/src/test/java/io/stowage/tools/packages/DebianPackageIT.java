@@ -77,6 +77,14 @@ class DebianPackageIT {
     }
 
     @Test
+    void shouldHoldTheDescriptionsOfBothProtocols() {
+        final Path schema = scratch.resolve("data/usr/share/stowage/schema");
+
+        assertThat(schema.resolve("openapi.json")).content().contains("/v1/reserveForAllocation");
+        assertThat(schema.resolve("stowage-schema.xml")).content().contains("ReserveForAllocation");
+    }
+
+    @Test
     void shouldBelongToRootAlone() throws Exception {
         final List<String> files = Command.run(
                         "tar",

@@ -33,6 +33,12 @@ class TarballIT {
     }
 
     @Test
+    void shouldHoldTheDescriptionsOfBothProtocols() {
+        assertThat(root.resolve("schema/openapi.json")).content().contains("/v1/reserveForAllocation");
+        assertThat(root.resolve("schema/stowage-schema.xml")).content().contains("ReserveForAllocation");
+    }
+
+    @Test
     void shouldHoldAllThatItsReadmeLinksTo() throws IOException {
         assertThat(LINK_TO_A_FILE
                         .matcher(Files.readString(root.resolve("README.md")))

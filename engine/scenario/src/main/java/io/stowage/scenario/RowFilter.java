@@ -1,0 +1,46 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.ChunksQueryDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** Selects chunks by state. Each enumerated field of a row can be given with the values to keep, as in {@code "health":["LOST"]}. */
+final class RowFilter {
+    private static final SchemaBlock ROW =
+            SchemaMessage.of(ChunksReplyDecoder.TEMPLATE_ID).body().groups().getFirst();
+
+    private final Map<String, List<String>> wanted = new HashMap<>();
+
+    RowFilter(final SchemaMessage query, final Fields fields) {
+        for (final SchemaField state : fieldsOf(query)) {
+            final List<String> values =
+                    fields.manyOf(state.name(), state.values().keySet());
+            if (!values.isEmpty()) {
+                wanted.put(state.name(), values);
+            }
+        }
+    }
+
+    /** The fields by which the rows of a listing can be selected. */
+    static List<SchemaField> fieldsOf(final SchemaMessage query) {
+        return query.templateId() != ChunksQueryDecoder.TEMPLATE_ID
+                ? List.of()
+                : ROW.fields().stream()
+                        .filter(field -> field.kind() == SchemaField.Kind.NAME_OF_VALUE)
+                        .toList();
+    }
+
+    /** The length of a row in a frame. */
+    static int rowBytes() {
+        return ROW.length();
+    }
+
+    boolean keeps(final JsonNode row) {
+        return wanted.entrySet().stream()
+                .allMatch(
+                        each -> each.getValue().contains(row.path(each.getKey()).stringValue("")));
+    }
+}

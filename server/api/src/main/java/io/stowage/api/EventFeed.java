@@ -1,0 +1,147 @@
+package io.stowage.api;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.scenario.EventReader;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.events.EventHistory;
+import io.stowage.server.events.EventHistory.Cursor;
+import io.stowage.server.events.EventHistory.Event;
+import io.stowage.server.events.EventHistory.Page;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Answers {@code GET /v1/events}, a long poll of the server's {@link EventHistory}. Blocks, so each request gets a virtual thread. */
+final class EventFeed {
+    static final String NAME = "events";
+    static final String RESYNC = "RESYNC";
+    static final long MAX_WAIT_MS = 60_000;
+
+    /** Concurrent polls of one role. They are counted apart from other requests, which they would otherwise starve. */
+    static final int MAX_POLLS = 256;
+
+    /** A page ends with the first log entry that reaches this many events. */
+    static final int PAGE_EVENTS = 1_000;
+
+    private static final List<String> PARAMETERS = List.of("after", "time", "waitMs", "em");
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** A reply names its position just before the history has it, and a new leader may still be applying entries. */
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final DoorHost host;
+    private volatile boolean isStopping;
+
+    EventFeed(final DoorHost host) {
+        this.host = host;
+    }
+
+    Answer answer(final List<Role> roles, final RequestHead head, final Share.Place place) {
+        try {
+            return poll(roles, head, place);
+        } catch (final Refused refused) {
+            return refused.answer();
+        }
+    }
+
+    private Answer poll(final List<Role> roles, final RequestHead head, final Share.Place place) {
+        head.requireOnly(PARAMETERS);
+        final int em = (int) head.number("em", 1, Integer.MAX_VALUE, 0);
+        if (em != 0 && !roles.contains(Role.EXTENT_MANAGER) && !roles.contains(Role.OPERATOR)) {
+            throw new Refused(
+                    HttpResponseStatus.FORBIDDEN,
+                    ResultCode.NOT_AUTHORISED,
+                    "the role " + roles.getFirst() + " may not read the events of an extent manager");
+        }
+        final long after = head.number("after", 0, Long.MAX_VALUE, -1);
+        final long timeMs = head.number("time", 0, Long.MAX_VALUE, EventHistory.ANY_TIME);
+        final long waitNs = TimeUnit.MILLISECONDS.toNanos(head.number("waitMs", 0, MAX_WAIT_MS, 0));
+        final EventHistory history = Objects.requireNonNull(host.events(), "a TLS listener has an event history");
+        final Page page = after < 0
+                ? new Page(List.of(), history.head())
+                : await(
+                        history,
+                        new Cursor(after, timeMs),
+                        waitNs,
+                        em == 0 ? roles.getFirst() : Role.EXTENT_MANAGER,
+                        em);
+        final ObjectNode reply = with(JsonNodeFactory.instance.objectNode().put("result", "OK"), page.end());
+        final ArrayNode events = reply.putArray(NAME);
+        page.events().forEach(event -> events.add(EventReader.read(event.frame())));
+        final Answer answer = Answer.of(HttpResponseStatus.OK, reply);
+        place.hold(answer.body().length);
+        return answer;
+    }
+
+    /** Waiting requests are answered at once. */
+    void stop() {
+        isStopping = true;
+    }
+
+    private Page await(
+            final EventHistory history, final Cursor from, final long waitNs, final Role role, final int em) {
+        final long beganNs = System.nanoTime();
+        while (from.position() > history.head().position() && mayWait(beganNs, CATCH_UP_NS)) {
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
+        }
+        Cursor cursor = from;
+        while (true) {
+            final Page all = history.after(cursor);
+            if (all == null) {
+                throw resync(from, history.head());
+            }
+            final Page page = select(all, role, em);
+            if (!page.events().isEmpty() || !mayWait(beganNs, waitNs)) {
+                return page;
+            }
+            cursor = page.end();
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
+        }
+    }
+
+    /** A member that has lost the lead sees no new entries, perhaps for long. The client's next request is redirected. */
+    private boolean mayWait(final long beganNs, final long waitNs) {
+        return System.nanoTime() - beganNs < waitNs && !isStopping && host.isLeading();
+    }
+
+    static Page select(final Page all, final Role role, final int em) {
+        final List<Event> events = new ArrayList<>();
+        for (final Event event : all.events()) {
+            final Event last = events.isEmpty() ? null : events.getLast();
+            if (last != null && events.size() >= PAGE_EVENTS && !last.cause().equals(event.cause())) {
+                return new Page(events, last.cause());
+            }
+            // The engine sends an event for several roles once to each.
+            final boolean isCopy =
+                    last != null && last.role() != event.role() && last.frame().equals(event.frame());
+            if (concerns(event, role, em) && !isCopy) {
+                events.add(event);
+            }
+        }
+        return new Page(events, all.end());
+    }
+
+    /** What a session of the role would get. Operators also get what goes to all extent managers or service managers. */
+    private static boolean concerns(final Event event, final Role role, final int em) {
+        return (event.id() == 0 || event.id() == em)
+                && (event.role() == role || (role == Role.OPERATOR && event.role() != Role.CHUNK));
+    }
+
+    private static Refused resync(final Cursor from, final Cursor head) {
+        final String message = "the events after position " + from.position()
+                + " are not available: they are too old, or the server was restarted or restored; read the state"
+                + " again, and continue from the position and time in this response";
+        return new Refused(Answer.of(HttpResponseStatus.GONE, with(Answer.line(RESYNC, message), head)));
+    }
+
+    private static ObjectNode with(final ObjectNode reply, final Cursor cursor) {
+        return reply.put("position", cursor.position()).put("time", cursor.timeMs());
+    }
+}

@@ -1,0 +1,86 @@
+package io.stowage.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import io.stowage.api.RawHttps.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Checks requests and responses against an OpenAPI description. It is stricter than that: a field that is not described is an error. */
+final class Described {
+    private static final String SCHEMA = "/content/application~1json/schema";
+
+    private final SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+    private final JsonNode document;
+    private final Map<String, Operation> operations = new TreeMap<>();
+
+    record Operation(String method, String path, JsonNode json) {}
+
+    Described(final JsonNode description) {
+        document = description.deepCopy();
+        for (final JsonNode schema : document.at("/components/schemas")) {
+            if (schema.has("properties") && !schema.has("additionalProperties")) {
+                ((ObjectNode) schema).put("additionalProperties", false);
+            }
+        }
+        document.get("paths")
+                .forEachEntry((path, methods) -> methods.forEachEntry((method, json) ->
+                        operations.put(json.get("operationId").stringValue(), new Operation(method, path, json))));
+    }
+
+    /** By operation ID. */
+    Map<String, Operation> operations() {
+        return operations;
+    }
+
+    Operation operation(final String id) {
+        return Objects.requireNonNull(operations.get(id), id);
+    }
+
+    /** What is wrong with the body of a POST, or the parameters of a GET. */
+    List<String> faultsOfRequest(final String id, final JsonNode fields) {
+        final JsonNode operation = operation(id).json();
+        if (operation.has("requestBody")) {
+            return faults(operation.at("/requestBody" + SCHEMA), fields);
+        }
+        final ObjectNode schema = ((ObjectNode) document).objectNode().put("additionalProperties", false);
+        for (final JsonNode parameter : operation.path("parameters")) {
+            schema.withObjectProperty("properties").set(parameter.get("name").stringValue(), parameter.get("schema"));
+            if (parameter.get("required").booleanValue()) {
+                schema.withArrayProperty("required").add(parameter.get("name"));
+            }
+        }
+        return faults(schema, fields);
+    }
+
+    List<String> faultsOfResponse(final String id, final int status, final JsonNode body) {
+        final JsonNode responses = operation(id).json().get("responses");
+        final JsonNode own = responses.has("" + status) ? responses.get("" + status) : responses.get("default");
+        final JsonNode response =
+                own.has("$ref") ? document.at(own.get("$ref").stringValue().substring(1)) : own;
+        return faults(response.at(SCHEMA), body);
+    }
+
+    /** Returns the body, which must be as described. */
+    JsonNode check(final String id, final int status, final Response response) {
+        assertThat(response.status()).as("%s: %s", id, response.body()).isEqualTo(status);
+        assertThat(faultsOfResponse(id, status, response.json()))
+                .as("%s: %s", id, response.body())
+                .isEmpty();
+        return response.json();
+    }
+
+    private List<String> faults(final JsonNode schema, final JsonNode value) {
+        final ObjectNode root = ((ObjectNode) schema).deepCopy();
+        root.set("components", document.get("components"));
+        return registry.getSchema(root).validate(value).stream()
+                .map(Object::toString)
+                .toList();
+    }
+}

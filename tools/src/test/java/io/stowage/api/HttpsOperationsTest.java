@@ -1,0 +1,278 @@
+package io.stowage.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.api.RawHttps.Response;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Templates;
+import io.stowage.faults.Authority;
+import io.stowage.scenario.SchemaIr;
+import io.stowage.server.events.EventHistory;
+import io.stowage.server.events.EventHistory.Cursor;
+import io.stowage.server.events.EventHistory.Event;
+import io.stowage.server.events.EventHistory.Page;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import uk.co.real_logic.sbe.ir.Signal;
+
+/** The routes of single commands, their errors, the filter of chunks and the event feed, at a standalone server. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(600)
+class HttpsOperationsTest {
+    private final Secrets secrets = Secrets.generate(new SecureRandom());
+    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
+    private final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
+    private final String agent = DoorServer.bearer(secrets, Role.CHUNK);
+    private final String services = DoorServer.bearer(secrets, Role.SERVICE_MANAGER);
+    private final Described described = new Described(OpenApi.document());
+    private SSLContext tls;
+    private DoorServer server;
+
+    @BeforeAll
+    void launch(@TempDir final Path directory) throws IOException {
+        final Authority authority = new Authority(directory.resolve("ca"));
+        tls = new TlsFiles(authority.ca(), null, null).read();
+        final Path data = Files.createDirectory(directory.resolve("data"));
+        DoorServer.write(data.resolve("secrets"), secrets);
+        server = new DoorServer(data, authority, authority.server());
+        try (RawHttps door = connect()) {
+            DoorServer.fill(door, operator, agent);
+        }
+        DoorServer.await(() -> get("/v1/stopLock", operator).status() == 200);
+        succeed("connectEm", "{'em':1}", manager);
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.close(server);
+    }
+
+    /** ROW stands for the usual fields, and OK for a whole valid row. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            reportSpace | 'rows':[OK,{ROW,'chunk':2,'bytes':'1'}] | 400 | rows[1].bytes
+            reportSpace | 'rows':[OK,{ROW}] | 400 | rows[1].chunk
+            reportSpace | 'rows':[OK,{ROW,'chunk':2,'size':1}] | 400 | rows[1].size
+            reportSpace | 'rows':[OK,{ROW,'chunk':99}] | 404 | rows[1].chunk
+            reportSpace | 'rows':[OK,{ROW,'chunk':1,'priority':'PRIORITIZED'},OK] | 400 | rows[2].chunk
+            reportSpace | 'rows':[OK,{ROW,'chunk':2,'segments':1}] | 400 | rows[1].segments
+            reportSpace | 'rows':[OK,{ROW,'chunk':2,'rxBytes':5}] | 400 | rows[1].rxBytes
+            reportSpace | 'rows':[OK,{ROW,'chunk':2,'segments':1,'bytes':1000000000000000000}] | 400 | rows[1].bytes
+            removeExtents | 'rows':[{ROW,'chunk':2,'segments':1,'bytes':7}] | 409 | rows[0].bytes
+            freeForAllocation | ROW,'segmentBytes':1,'chunks':[99] | 404 | chunks[0]
+            reserveForAllocation | 'items':[{ROW,'replicas':1},{ROW,'replicas':0}] | 200 | items[1].replicas
+            reserveForAllocation | 'items':[{ROW,'replicas':1,'extents':0}] | 400 | items[0].extents
+            reserveForAllocation | 'items':[{ROW,'replicas':1,'pool':9}] | 409 | items[0].pool
+            reserveForAllocation | 'items':[{ROW,'replicas':4}] | 507 | items[0]
+            reserveForReposition | 'kind':'RECOVER','items':[{ROW,'replicas':3,'replace':1,'sources':[2,99]}] | 404 | items[0].sources[1]
+            """)
+    void shouldNameTheFieldAndTheRow(final String command, final String fields, final int status, final String field) {
+        final String body = ("{'em':1,'version':1," + fields + "}")
+                .replace("OK", "{ROW,'chunk':1,'segments':1,'bytes':4096}")
+                .replace("ROW", "'tier':'CAPACITY','provision':'THICK'");
+
+        final JsonNode reply = described.check(command, status, post(command, body, manager));
+
+        assertThat(reply.path("field").stringValue("")).as("%s", reply).isEqualTo(field);
+        assertThat(reply.get("message").stringValue()).contains("'" + field + "'");
+    }
+
+    @Test
+    void shouldRefuseANumberThatDoesNotFitItsField() {
+        // 65,596 is 60 in 16 bits.
+        assertThat(post("rebalanceWindow", "{'startMinute':0,'endMinute':0,'offsetMinutes':65596}", operator)
+                        .complaint())
+                .startsWith("400 field 'offsetMinutes' must be a whole number from -32767 to 32767");
+    }
+
+    @Test
+    void shouldNameWhatIsWrongWithARoute() {
+        assertThat(post("conectEm", "{}", manager).complaint())
+                .startsWith("400 unknown")
+                .contains("connectEm");
+        assertThat(post("connectEm", "{'command':'removeEm','em':1}", operator).complaint())
+                .startsWith("400 field 'command' names another command");
+        assertThat(post("connectEm", "[]", manager).complaint()).startsWith("400 the body must be a JSON object");
+        assertThat(post("connectEm", "", manager).complaint()).startsWith("400 field 'em' is missing");
+        assertThat(post("removeEm", "{'em':1}", manager).status()).isEqualTo(403);
+        assertThat(post("status", "{}", operator).headers()).containsEntry("allow", "GET, HEAD");
+        assertThat(post("events", "{}", operator).status()).isEqualTo(405);
+        assertThat(get("/v1/events?since=1", operator).complaint()).startsWith("400 unknown parameter 'since'");
+        assertThat(get("/v1/events?waitMs=60001", operator).complaint()).startsWith("400 'waitMs' must be");
+        assertThat(get("/v1/chunks?health=lost", operator).complaint()).startsWith("400 field 'health' must be one of");
+    }
+
+    @Test
+    void shouldDeliverALostChunkToAWaitingPollAndListIt() {
+        final int chunk = succeed("registerChunk", "{'ip':'10.0.0.1','port':2}", agent)
+                .get("chunk")
+                .intValue();
+        final String cursor = cursor();
+        try (RawHttps poll = connect()) {
+            poll.send(RawHttps.head("GET /v1/events?em=1&waitMs=60000&" + cursor, manager));
+
+            succeed("diskGone", "{'ip':'10.0.0.1','port':2}", agent);
+
+            final JsonNode page = described.check("events", 200, poll.read());
+            assertThat(page.get("events").toString())
+                    .containsPattern("chunkStateChanged\",\"chunk\":" + chunk + ",[^}]*\"LOST\"");
+            assertThat(events(cursorOf(page), manager)).doesNotContain("chunkStateChanged");
+        }
+        assertThat(chunks("health=LOST")).containsExactly(chunk);
+        assertThat(chunks("health=LOST,HEALTHY&adminState=IN_USE")).containsExactly(1, 2, 3, chunk);
+        assertThat(chunks("health=LOST&adminState=REMOVING")).isEmpty();
+        final JsonNode first =
+                get("/v1/chunks?health=LOST&after=0&pageSize=1", manager).json();
+        assertThat(first.get("rows")).isEmpty();
+        assertThat(first.get("next").intValue()).isPositive();
+    }
+
+    @Test
+    void shouldGiveEachRoleItsOwnEvents() {
+        succeed("connectEm", "{'em':2}", manager);
+        final String cursor = cursor();
+
+        succeed("moveNode", "{'node':3,'zone':'z1','rack':'other'}", operator);
+        succeed("isolate", "{'chunk':3,'on':true}", operator);
+        succeed("isolate", "{'chunk':3,'on':false}", operator);
+        post(
+                "spaceDelta",
+                "{'em':2,'version':1,'rows':[{'chunk':1,'tier':'CAPACITY','provision':'THIN','segments':-1,'bytes':-1}]}",
+                manager);
+
+        assertThat(events(cursor + "&em=2", manager)).contains("topologyChanged", "chunkStateChanged", "reportWanted");
+        assertThat(events(cursor + "&em=1", manager))
+                .contains("chunkStateChanged")
+                .doesNotContain("reportWanted");
+        assertThat(events(cursor, operator))
+                .containsOnlyOnce("topologyChanged")
+                .contains("chunkStateChanged")
+                .doesNotContain("reportWanted");
+        assertThat(events(cursor, services)).contains("topologyChanged").doesNotContain("chunkStateChanged");
+        assertThat(events(cursor, agent)).isEmpty();
+        assertThat(get("/v1/events?em=2&" + cursor, agent).status()).isEqualTo(403);
+        assertThat(get("/v1/events?" + cursor).status()).isEqualTo(401);
+    }
+
+    @Test
+    void shouldTellAClientToResynchronise() {
+        final long position = get("/v1/status", manager).json().get("position").longValue();
+
+        for (final String cursor : List.of("after=" + (position + (1L << 40)), "after=" + position + "&time=1")) {
+            final JsonNode gone = described.check("events", 410, get("/v1/events?" + cursor, manager));
+            assertThat(gone.get("result").stringValue()).isEqualTo("RESYNC");
+            assertThat(get("/v1/events?" + cursorOf(gone), manager).status()).isEqualTo(200);
+        }
+        assertThat(get("/v1/events?after=" + position, manager).status()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldRunCommandsWhileManyPollsWait() {
+        final String cursor = cursor();
+        final List<RawHttps> polls = new ArrayList<>();
+        try {
+            for (int i = 0; i <= HttpsLimits.USUAL.requests(); i++) {
+                final RawHttps poll = connect();
+                polls.add(poll);
+                // The interim response shows that the poll was admitted.
+                poll.send(RawHttps.head("GET /v1/events?waitMs=60000&" + cursor, operator, "Expect: 100-continue"));
+                assertThat(poll.read().status()).isEqualTo(100);
+            }
+
+            succeed("moveNode", "{'node':2,'zone':'z1','rack':'moved'}", operator);
+
+            assertThat(polls)
+                    .allSatisfy(
+                            poll -> assertThat(poll.read().json().get("events")).isNotEmpty());
+        } finally {
+            CloseHelper.closeAll(polls);
+        }
+    }
+
+    @Test
+    void shouldEndAPageBetweenTwoEntries() {
+        final List<Event> events = IntStream.range(0, 2 * EventFeed.PAGE_EVENTS)
+                .mapToObj(i -> new Event(new Cursor(i / 7, 0), Role.CHUNK, 0, new UnsafeBuffer(new byte[1])))
+                .toList();
+
+        final Page page = EventFeed.select(new Page(events, new Cursor(999, 0)), Role.CHUNK, 0);
+
+        assertThat(page.events()).hasSize(143 * 7);
+        assertThat(page.end().position()).isEqualTo(142);
+    }
+
+    @Test
+    void shouldHaveOnlyEventsThatFitTheHistory() {
+        assertThat(SchemaIr.read().messages())
+                .filteredOn(tokens -> Templates.isEvent(tokens.getFirst().id()))
+                .isNotEmpty()
+                .allSatisfy(tokens -> {
+                    assertThat(tokens).noneMatch(token -> token.signal() == Signal.BEGIN_GROUP);
+                    assertThat(MessageHeaderDecoder.ENCODED_LENGTH
+                                    + tokens.getFirst().encodedLength())
+                            .isLessThanOrEqualTo(EventHistory.MAX_FRAME_BYTES);
+                });
+    }
+
+    /** A command is answered just before its events are visible. A query is answered after that. */
+    private String cursor() {
+        return "after=" + get("/v1/status", operator).json().get("position");
+    }
+
+    private static String cursorOf(final JsonNode reply) {
+        return "after=" + reply.get("position") + "&time=" + reply.get("time");
+    }
+
+    private List<String> events(final String query, final String bearer) {
+        final var _ = cursor();
+        return described
+                .check("events", 200, get("/v1/events?" + query, bearer))
+                .findValuesAsString("event");
+    }
+
+    private List<Integer> chunks(final String filter) {
+        return described.check("chunks", 200, get("/v1/chunks?" + filter, manager)).findValues("chunk").stream()
+                .map(JsonNode::intValue)
+                .toList();
+    }
+
+    private JsonNode succeed(final String command, final String fields, final String bearer) {
+        return described.check(command, 200, post(command, fields, bearer));
+    }
+
+    private Response post(final String command, final String fields, final String bearer) {
+        try (RawHttps door = connect()) {
+            return door.postTo("/v1/" + command, fields.replace('\'', '"'), bearer);
+        }
+    }
+
+    private Response get(final String path, final String... headers) {
+        try (RawHttps door = connect()) {
+            return door.get(path, headers);
+        }
+    }
+
+    private RawHttps connect() {
+        return new RawHttps(tls, server.port());
+    }
+}

@@ -1,0 +1,172 @@
+package io.stowage.api;
+
+import static io.stowage.api.DoorServer.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import io.stowage.api.RawHttps.Response;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.session.Secrets;
+import io.swagger.v3.parser.OpenAPIV3Parser;
+import io.swagger.v3.parser.core.models.ParseOptions;
+import io.swagger.v3.parser.core.models.SwaggerParseResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The OpenAPI description, against a validator and against a cluster of one member. */
+@Timeout(600)
+class OpenApiTest {
+    private static final Path OPERATIONS = Path.of("src/test/resources/io/stowage/api/operations.txt");
+
+    private final SecureRandom random = new SecureRandom();
+    private final Secrets secrets = Secrets.generate(random).withMembers(random, List.of(0));
+    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
+    private final Described described = new Described(OpenApi.document());
+    private final Set<String> succeeded = new HashSet<>();
+
+    @Test
+    void shouldPassAStandardValidator() {
+        final String text = OpenApi.document().toString();
+
+        assertThat(validate(text).isOpenapi31()).isTrue();
+        assertThat(validate(text).getMessages()).isEmpty();
+        assertThat(validate(text.replace("\"responses\"", "\"replies\"")).getMessages())
+                .isNotEmpty();
+        assertThat(OpenApi.document().findValuesAsString("$ref"))
+                .allMatch(target -> text.contains('"' + target.substring(target.lastIndexOf('/') + 1) + "\":{"));
+    }
+
+    @Test
+    void shouldDescribeEveryClusterRoute() {
+        assertThat(described.operations().values().stream()
+                        .filter(operation -> operation.path().startsWith(ClusterRoute.PREFIX))
+                        .flatMap(operation -> ClusterRoute.at(operation.path()).stream()
+                                .filter(route -> route.method().name().equalsIgnoreCase(operation.method()))))
+                .containsExactlyInAnyOrder(ClusterRoute.values());
+    }
+
+    @Test
+    void shouldRejectWhatTheServerRejects() {
+        final String rows = "{'em':1,'version':1,'rows':[{'chunk':1,'tier':'CAPACITY','provision':'THIN'@}]}";
+
+        assertThat(faults("reportSpace", rows.replace("@", ""))).isEmpty();
+        assertThat(faults("reportSpace", rows.replace("@", ",'bytes':-1"))).hasSize(1);
+        assertThat(faults("reportSpace", rows.replace("@", ",'size':1"))).hasSize(1);
+        assertThat(faults("reportSpace", rows.replace("THIN'@", "thin'"))).hasSize(1);
+        assertThat(faults("keepAlive", "{'chunk':1,'fence':0,'tiers':{'CAPACITY':{'total':1,'thinUsedNormal':0}}}"))
+                .hasSize(1);
+        assertThat(faults("removal", "{}")).hasSize(1);
+        assertThat(described.faultsOfResponse("stateHash", 200, json("{'result':'OK','position':1,'hash':1}")))
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldDescribeTheRealRepliesOfEveryOperation(@TempDir final Path directory) throws IOException {
+        final Authority authority = new Authority(directory.resolve("ca"));
+        final ClusterMember member = ClusterMember.launch(
+                DoorServer.member(directory, List.of(0), 0, FreePorts.inARow(10), secrets, authority.server()));
+        try {
+            await(member::isLeader);
+            try (RawHttps door = new RawHttps(new TlsFiles(authority.ca(), null, null).read(), member.tlsPort())) {
+                await(() -> door.get("/v1/stopLock", operator).status() == 200);
+                final long start = check("events", door.get("/v1/events", operator))
+                        .get("position")
+                        .longValue();
+
+                assertAll(
+                        () -> assertAll(Files.readAllLines(OPERATIONS).stream()
+                                .filter(line -> !line.startsWith("#"))
+                                .<Executable>map(line -> () -> send(door, line))),
+                        () -> sendToServer(door, start));
+            }
+        } finally {
+            CloseHelper.close(member);
+        }
+
+        assertThat(succeeded)
+                .as("operations with a line in %s", OPERATIONS)
+                .containsExactlyInAnyOrderElementsOf(described.operations().keySet());
+    }
+
+    private void send(final RawHttps door, final String line) {
+        final List<String> words = List.of(line.substring(0, line.indexOf(" {")).split(" "));
+        final String id = words.getLast();
+        final JsonNode fields = json(line.substring(line.indexOf('{')));
+        final Described.Operation operation = described.operation(id);
+        final String role = words.size() > 1
+                ? words.getFirst()
+                : operation.json().at("/x-roles/0").stringValue();
+        final String bearer = DoorServer.bearer(secrets, Role.valueOf(role));
+
+        assertThat(described.faultsOfRequest(id, fields)).as(line).isEmpty();
+        check(
+                id,
+                operation.method().equals("get")
+                        ? door.get(operation.path() + query(fields), bearer)
+                        : door.postTo(operation.path(), fields.toString(), bearer));
+    }
+
+    private void sendToServer(final RawHttps door, final long start) {
+        assertThat(check("openApi", door.get("/v1/openapi.json", operator)).toString())
+                .isEqualTo(OpenApi.document().toString());
+        check("anyRequest", door.post("{\"command\":\"status\"}", operator));
+        assertThat(check("events", door.get("/v1/events?after=" + start, operator))
+                        .findValuesAsString("event"))
+                .contains("topologyChanged", "chunkStateChanged", "safetyChanged");
+        check("clusterMembers", door.get("/v1/cluster/members", operator));
+        check("clusterSnapshot", door.postTo("/v1/cluster/snapshot", "", operator));
+        final JsonNode backup = check("makeBackup", door.postTo("/v1/cluster/backup", "", operator));
+        final Response piece = door.get("/v1/cluster/backup?offset=0&position=" + backup.get("position"), operator);
+        assertThat(described
+                        .operation("readBackup")
+                        .json()
+                        .at("/responses/200/content")
+                        .propertyNames())
+                .containsExactly(piece.headers().get("content-type"));
+        succeeded.add("readBackup");
+    }
+
+    private JsonNode check(final String id, final Response response) {
+        succeeded.add(id);
+        return described.check(id, 200, response);
+    }
+
+    private List<String> faults(final String id, final String fields) {
+        return described.faultsOfRequest(id, json(fields));
+    }
+
+    /** As generated clients write it: a list repeats its name. */
+    private static String query(final JsonNode fields) {
+        final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        fields.forEachEntry((name, value) -> (value.isArray() ? value.valueStream() : Stream.of(value))
+                .forEach(each -> query.add(name + "=" + each.asString())));
+        return query.toString();
+    }
+
+    private static JsonNode json(final String text) {
+        return JsonMapper.shared().readTree(text.replace('\'', '"'));
+    }
+
+    private static SwaggerParseResult validate(final String text) {
+        return new OpenAPIV3Parser().readContents(text, new ArrayList<>(), new ParseOptions());
+    }
+}
