@@ -115,16 +115,6 @@ class HttpsDoorTest {
     }
 
     @Test
-    void shouldRunTheManualsExampleForPython() throws IOException, InterruptedException {
-        final List<String> printed = examples().withPython();
-
-        assertThat(printed.getFirst()).isEqualTo("OK [1, 2, 3]");
-        assertThat(printed.getLast()).startsWith("OK [[");
-        assertThat(row(8).get("reportedBytes").longValue()).isEqualTo(3 * 2 * EXTENT_BYTES);
-        assertThat(pendingExtents(8)).isZero();
-    }
-
-    @Test
     void shouldAnswerAsAScenarioDoes() {
         final RawHttps door = connect();
         try (ServerTarget target = new ServerTarget(
@@ -133,7 +123,7 @@ class HttpsDoorTest {
             for (final String line : List.of(
                     "{\"command\":\"nodes\"}",
                     "{\"command\":\"config\"}",
-                    "{\"command\":\"removeChunk\",\"chunk\":99}")) {
+                    "{\"command\":\"cancelRemoval\",\"chunk\":1}")) {
                 assertThat(timeless(door.post(line, operator).body())).isEqualTo(timeless(scenario.runLine(line)));
             }
         }

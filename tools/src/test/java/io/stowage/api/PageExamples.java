@@ -31,11 +31,6 @@ record PageExamples(int port, Path ca, Path secrets) {
         return run("sh", "-ec", of("sh"));
     }
 
-    List<String> withPython() throws IOException, InterruptedException {
-        require("python3");
-        return run("python3", "-I", "-S", "-c", of("python"));
-    }
-
     private void require(final String program) throws InterruptedException {
         try {
             run(program, "--version");

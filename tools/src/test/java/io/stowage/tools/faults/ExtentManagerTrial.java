@@ -135,12 +135,20 @@ public final class ExtentManagerTrial implements AutoCloseable {
 
     /** Sends a request to the leader, with ' for ". Returns any response that a retry would not change. */
     public JsonNode ask(final Role role, final String request) {
-        final String body = request.replace('\'', '"');
+        return exchange(role, "/v1", request.replace('\'', '"'));
+    }
+
+    /** The same for a GET. */
+    public JsonNode get(final Role role, final String path) {
+        return exchange(role, path, "");
+    }
+
+    private JsonNode exchange(final Role role, final String path, final String body) {
         final long deadlineNs = System.nanoTime() + STEP_TIMEOUT_NS;
         while (true) {
             String failure;
             try {
-                final HttpResponse<String> response = post(role, body);
+                final HttpResponse<String> response = sendOnce(role, path, body);
                 if (!List.of(307, 503, 504).contains(response.statusCode())) {
                     return JsonMapper.shared().readTree(response.body());
                 }
@@ -149,7 +157,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
                 failure = unreachable.toString();
             }
             assertThat(System.nanoTime() - deadlineNs)
-                    .as("%s: %s", body, failure)
+                    .as("%s %s: %s", path, body, failure)
                     .isNegative();
             member = (member + 1) % MemberFleet.MEMBERS;
             pause();
@@ -253,12 +261,12 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return reply.get("result").stringValue().equals("OK");
     }
 
-    private HttpResponse<String> post(final Role role, final String body) throws IOException {
+    private HttpResponse<String> sendOnce(final Role role, final String path, final String body) throws IOException {
         final HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("https://" + members().get(member) + "/v1"))
+                        URI.create("https://" + members().get(member) + path))
                 .header("Authorization", "Bearer " + HexFormat.of().formatHex(fleet.secret(role)))
                 .timeout(Duration.ofSeconds(60))
-                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .method(body.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(body))
                 .build();
         try {
             return http.send(request, HttpResponse.BodyHandlers.ofString());
