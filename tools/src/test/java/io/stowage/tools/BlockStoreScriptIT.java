@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one command of the README starts a block store, ends all of it, and finds its volumes again. */
+/** The one command of the README starts a block store, ends all of it, and finds its volumes again. The second start adds a fast tier. */
 @Tag("long")
 class BlockStoreScriptIT {
     private final int port = FreePorts.inARow(20) + 1;
@@ -34,6 +34,10 @@ class BlockStoreScriptIT {
             final ProcessBuilder command = new ProcessBuilder("../examples/blockstore", directory.toString());
             command.environment().put("STOWAGE_BUILD", "off");
             command.environment().put("BLOCKSTORE_PORT", String.valueOf(port));
+            if (start == 2) {
+                command.environment().put("BLOCKSTORE_FAST", "64M");
+                command.environment().put("BLOCKSTORE_NODE", "3");
+            }
             final Process script = command.redirectErrorStream(true).start();
             final List<ProcessHandle> parts = new ArrayList<>();
             try {
@@ -46,6 +50,16 @@ class BlockStoreScriptIT {
                 assertThat(curl("PUT", orders + "/third/lots")).contains("write a size as in 512M");
                 assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("add space");
                 assertThat(curl("GET", orders)).doesNotContain("fourth");
+                if (start == 2) {
+                    assertThat(curl("GET", orders))
+                            .contains("tiered 1024M TIERED on node 3", "pinned 16M PINNED on node 3");
+                    // The pinned volume was allocated before it was attached.
+                    while (!curl("GET", orders).contains("attached=4, local=4")) {
+                        TimeUnit.MILLISECONDS.sleep(500);
+                    }
+                    assertThat(directory.resolve("disk3/fast/thick").toFile().list())
+                            .hasSize(4);
+                }
                 startVolumesAgain(command);
             } finally {
                 script.toHandle().destroy();

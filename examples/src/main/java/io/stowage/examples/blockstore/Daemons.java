@@ -1,12 +1,14 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Conversion;
 import io.stowage.client.keeper.Copy;
-import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.TieredDisks;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,11 +19,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The way to the {@link StorageDaemon}s: reads and writes for the volumes, and the three calls that the keeper needs. */
-final class Daemons implements Disks {
+/** The way to the {@link StorageDaemon}s: reads and writes for the volumes, and the calls that the keeper needs. Without tiers, {@code Disks} would do. */
+final class Daemons implements TieredDisks {
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** The least time that a copy holds its slots, {@code -DcopyMs}: leaves slow disks time for the volumes. */
+    /** The least time that a copy or conversion holds its slots, {@code -DcopyMs}: leaves slow disks time for the volumes. */
     private static final long COPY_MS = Long.getLong("copyMs", 0);
 
     private final HttpClient http =
@@ -39,7 +41,7 @@ final class Daemons implements Disks {
 
     CompletableFuture<HttpResponse<byte[]>> read(
             final Chunk chunk, final Extent extent, final int offset, final int length) {
-        return send(request(chunk, extent.id())
+        return send(request(chunk, extent.kind().tier(), extent.id())
                 .header("Offset", String.valueOf(offset))
                 .header("Length", String.valueOf(length))
                 .header("Generation", String.valueOf(extent.generation())));
@@ -48,7 +50,7 @@ final class Daemons implements Disks {
     CompletableFuture<?> write(
             final Chunk chunk, final Extent extent, final int offset, final byte[] data, final long nextGeneration) {
         final boolean isThick = SpaceClass.provision(extent.kind().spaceClass()) == Provision.THICK;
-        return send(request(chunk, extent.id())
+        return send(request(chunk, extent.kind().tier(), extent.id())
                 .header("Offset", String.valueOf(offset))
                 .header("Thick", String.valueOf(isThick ? Volume.EXTENT_BYTES : 0))
                 .header("Generation", String.valueOf(extent.generation()))
@@ -58,21 +60,33 @@ final class Daemons implements Disks {
 
     @Override
     public CompletableFuture<Long> copy(final Copy copy) {
-        final CompletableFuture<Boolean> paced =
-                new CompletableFuture<Boolean>().completeOnTimeout(true, COPY_MS, TimeUnit.MILLISECONDS);
+        return paced(Shards.isCoded(copy.extent()) ? Tiering.copyShard(this, copy) : copyReplica(copy));
+    }
+
+    @Override
+    public CompletableFuture<Long> convert(final Conversion conversion) {
+        return paced(Tiering.convert(this, conversion));
+    }
+
+    private CompletableFuture<Long> copyReplica(final Copy copy) {
         return read(copy.sources().getFirst(), copy.extent(), 0, Volume.EXTENT_BYTES)
                 .thenCompose(source -> {
                     final long generation =
                             source.headers().firstValueAsLong("Generation").orElseThrow();
                     return write(copy.destination(), copy.extent().withGeneration(0), 0, source.body(), generation)
                             .thenApply(_ -> generation);
-                })
-                .thenCombine(paced, (generation, _) -> generation);
+                });
+    }
+
+    private static CompletableFuture<Long> paced(final CompletableFuture<Long> work) {
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, COPY_MS, TimeUnit.MILLISECONDS)
+                .thenCompose(_ -> work);
     }
 
     @Override
-    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
-        return send(request(chunk, ""))
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
+        return send(request(chunk, tier, ""))
                 .thenApply(answer -> text(answer)
                         .lines()
                         .map(line -> line.split(" ", -1))
@@ -82,13 +96,14 @@ final class Daemons implements Disks {
     }
 
     @Override
-    public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
-        return send(request(chunk, extent).DELETE());
+    public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
+        return send(request(chunk, tier, extent).DELETE());
     }
 
-    private HttpRequest.Builder request(final Chunk chunk, final Object extent) {
+    private HttpRequest.Builder request(final Chunk chunk, final Tier tier, final Object extent) {
         return HttpRequest.newBuilder(URI.create(
-                "http://" + chunk.ip() + ":" + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + extent));
+                        "http://" + chunk.ip() + ":" + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + extent))
+                .header("Tier", tier.name());
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {

@@ -16,7 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The segments of one disk: a file each, in the folder {@code thin} or {@code thick}. It begins with the generation, and the data follows. */
+/** The segments in one tier of a disk: a file each, in the folder {@code thin} or {@code thick}. It begins with the generation, and the data follows. */
 final class SegmentFiles {
     private static final int HEADER_BYTES = Long.BYTES;
 
@@ -61,12 +61,12 @@ final class SegmentFiles {
     /** Makes a segment anew, whole or not at all. A thick one takes all its bytes now; 0: it is thin. */
     void create(final String name, final int thickBytes, final int offset, final byte[] data, final long generation)
             throws IOException {
+        final Path folder = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
         final Path next = directory.resolve("next");
         try (FileChannel file = FileChannel.open(next, CREATE, WRITE, TRUNCATE_EXISTING)) {
             put(file, HEADER_BYTES, ByteBuffer.allocate(thickBytes));
             write(file, offset, data, generation);
         }
-        final Path folder = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
         Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel names = FileChannel.open(folder, READ)) {
             names.force(true);

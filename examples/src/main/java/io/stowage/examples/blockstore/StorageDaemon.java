@@ -26,21 +26,27 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * A segment that is older than the Generation asked for has missed a write, and is refused with 409.
+ *
+ * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}. The header {@code Tier: PERFORMANCE} selects it.
  */
 public final class StorageDaemon implements AutoCloseable {
     private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d*)");
 
     private final Path directory;
-    private final SegmentFiles files;
+    private final SegmentFiles capacityFiles;
+    private final SegmentFiles fastFiles;
     private final long capacityBytes;
+    private final long fastBytes;
     private final int chunk;
     private final ChunkClient client;
     private final HttpServer http;
 
-    StorageDaemon(final String... args) throws IOException {
+    StorageDaemon(final String fastSize, final String... args) throws IOException {
         directory = Files.createDirectories(Path.of(args[2]));
-        files = new SegmentFiles(directory);
+        capacityFiles = new SegmentFiles(directory);
+        fastFiles = new SegmentFiles(directory.resolve("fast"));
         capacityBytes = Volume.parseSize(args[3]);
+        fastBytes = fastSize.isEmpty() ? 0 : Volume.parseSize(fastSize);
         final int port = Integer.parseInt(args[6]);
         final String rack = args.length > 7 ? args[7] : "rack-1";
         client = ChunkClient.connect(new ChunkClient.Context()
@@ -61,7 +67,7 @@ public final class StorageDaemon implements AutoCloseable {
         }
         Errors.watchThreads();
         try {
-            new StorageDaemon(args).keepAlive();
+            new StorageDaemon(System.getProperty("fastTier", ""), args).keepAlive();
         } catch (final StowageException | IOException | IllegalArgumentException failure) {
             System.err.println(failure.getMessage());
         }
@@ -86,7 +92,10 @@ public final class StorageDaemon implements AutoCloseable {
     }
 
     private void measure(final ChunkMeasurement measurement) {
-        measurement.tier(Tier.CAPACITY, capacityBytes, 0, files.thinBytes(), 0);
+        measurement.tier(Tier.CAPACITY, capacityBytes, 0, capacityFiles.thinBytes(), 0);
+        if (fastBytes > 0) {
+            measurement.tier(Tier.PERFORMANCE, fastBytes, 0, fastFiles.thinBytes(), 0);
+        }
     }
 
     private synchronized byte[] answer(final HttpExchange request) throws IOException {
@@ -94,9 +103,12 @@ public final class StorageDaemon implements AutoCloseable {
         if (!path.matches() || !path.group(1).equals(String.valueOf(chunk))) {
             throw new IllegalArgumentException("this is chunk " + chunk + ": ask for /" + chunk + "/MANAGER/EXTENT");
         }
+        final boolean isFast =
+                Tier.PERFORMANCE.name().equals(request.getRequestHeaders().getFirst("Tier"));
+        final SegmentFiles files = isFast ? fastFiles : capacityFiles;
         final String ofManager = path.group(2) + "-";
         if (path.group(3).isEmpty()) {
-            return list(ofManager);
+            return list(files, ofManager);
         }
         // With the chunk's id in the name, a disk that comes back as another chunk keeps what it had.
         final String name = ofManager + chunk + "-" + path.group(3);
@@ -126,7 +138,7 @@ public final class StorageDaemon implements AutoCloseable {
         return new byte[0];
     }
 
-    private byte[] list(final String ofManager) throws IOException {
+    private static byte[] list(final SegmentFiles files, final String ofManager) throws IOException {
         final StringBuilder lines = new StringBuilder();
         for (final String name : files.names()) {
             if (name.matches(ofManager + "\\d+-\\d+")) {

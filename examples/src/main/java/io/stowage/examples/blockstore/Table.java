@@ -1,10 +1,9 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
-import io.stowage.client.space.SpaceClass;
-import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -24,15 +23,17 @@ import org.jspecify.annotations.Nullable;
  * Volumes and extents: in memory, and in a file to which each change adds a line. A real one would keep them in a database.
  *
  * <pre>
- *  volume ID NAME BYTES PROVISION
+ *  volume ID NAME BYTES TYPE
+ *  attached VOLUME NODE
  *  deleted VOLUME
- *  extent ID PROVISION GENERATION CHUNK CHUNK CHUNK     a stale segment's chunk has a minus
+ *  extent ID LAYOUT GENERATION CHUNK CHUNK CHUNK     a stale segment's chunk has a minus
  *  removed EXTENT
  * </pre>
  */
 final class Table implements ExtentTable {
     private final RandomAccessFile file;
     private final Map<String, Volume> volumes = new TreeMap<>();
+    private final Map<Long, ExtentPolicy> policies = new HashMap<>();
     private final Set<Long> deleted = new HashSet<>();
     private final Map<Long, Extent> extents = new HashMap<>();
     private long length;
@@ -50,16 +51,36 @@ final class Table implements ExtentTable {
     }
 
     void add(final Volume volume) throws IOException {
-        append("volume " + volume.id() + " " + volume.name() + " " + volume.bytes() + " " + volume.provision());
+        append("volume " + volume.id() + " " + volume.name() + " " + volume.bytes() + " " + volume.type());
+    }
+
+    void attach(final Volume volume, final int node) throws IOException {
+        append("attached " + volume.id() + " " + node);
     }
 
     void delete(final Volume volume) throws IOException {
         append("deleted " + volume.id());
     }
 
-    /** In memory only: a generation that a crash sets back is still one that all current segments have. */
-    void raise(final Extent written) {
+    /**
+     * In memory only: a generation that a crash sets back is still one that all current segments have. A tiered extent is saved, because the keeper never deletes
+     * segments that are newer than the table, and each conversion leaves some behind.
+     */
+    void raise(final Extent written) throws IOException {
+        final ExtentPolicy policy = policy(written);
+        if (policy.performance() != null && policy.capacity() != null) {
+            save(written);
+        }
         extents.put(written.id(), written);
+    }
+
+    ExtentPolicy policy(final long volume) {
+        return policies.getOrDefault(volume, ExtentPolicy.NONE);
+    }
+
+    @Override
+    public ExtentPolicy policy(final Extent extent) {
+        return policy(Volume.volumeOf(extent.id()));
     }
 
     @Override
@@ -77,8 +98,7 @@ final class Table implements ExtentTable {
         final String chunks = extent.segments().stream()
                 .map(segment -> (segment.isStale() ? "-" : "") + segment.chunk())
                 .collect(Collectors.joining(" "));
-        final Provision provision = SpaceClass.provision(extent.kind().spaceClass());
-        append("extent " + extent.id() + " " + provision + " " + extent.generation() + " " + chunks);
+        append("extent " + extent.id() + " " + Layout.of(extent.kind()) + " " + extent.generation() + " " + chunks);
     }
 
     @Override
@@ -103,10 +123,15 @@ final class Table implements ExtentTable {
         final String[] words = line.split(" ", -1);
         final long id = Long.parseLong(words[1]);
         switch (words[0]) {
-            case "volume" ->
-                volumes.put(words[2], new Volume(id, words[2], Long.parseLong(words[3]), Provision.valueOf(words[4])));
+            case "volume" -> {
+                final VolumeType type = VolumeType.valueOf(words[4]);
+                volumes.put(words[2], new Volume(id, words[2], Long.parseLong(words[3]), type));
+                policies.put(id, type.policy());
+            }
+            case "attached" -> policies.put(id, policy(id).attachedTo(Integer.parseInt(words[2])));
             case "deleted" -> {
                 volumes.values().removeIf(volume -> volume.id() == id);
+                policies.remove(id);
                 deleted.add(id);
             }
             case "extent" -> {
@@ -115,9 +140,7 @@ final class Table implements ExtentTable {
                         .map(Integer::parseInt)
                         .map(chunk -> new Segment(Math.abs(chunk), chunk < 0))
                         .toList();
-                extents.put(
-                        id,
-                        new Extent(id, Volume.kind(Provision.valueOf(words[2])), Long.parseLong(words[3]), segments));
+                extents.put(id, new Extent(id, Layout.valueOf(words[2]).kind, Long.parseLong(words[3]), segments));
             }
             case "removed" -> extents.remove(id);
             default -> throw new IllegalArgumentException("the table has a line that is not understood: " + line);

@@ -1,10 +1,5 @@
 package io.stowage.examples.blockstore;
 
-import io.stowage.client.keeper.ExtentKind;
-import io.stowage.client.space.SpaceClass;
-import io.stowage.codecs.Priority;
-import io.stowage.codecs.Provision;
-import io.stowage.codecs.Tier;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param id the time at which it was made, so that none is given twice.
  */
-record Volume(long id, String name, long bytes, Provision provision) {
+record Volume(long id, String name, long bytes, VolumeType type) {
     static final int EXTENT_BYTES = 4 << 20;
 
     private static final int INDEX_BITS = 20;
@@ -27,10 +22,6 @@ record Volume(long id, String name, long bytes, Provision provision) {
         if (bytes < 1 || bytes > (long) EXTENT_BYTES << INDEX_BITS) {
             throw new IllegalArgumentException("a volume has 1M to 4T");
         }
-    }
-
-    static ExtentKind kind(final Provision provision) {
-        return ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, provision, Priority.NORMAL), EXTENT_BYTES, 3);
     }
 
     static long volumeOf(final long extent) {

@@ -3,7 +3,6 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
@@ -17,6 +16,8 @@ import java.util.Locale;
  * <pre>
  *  PUT    /NAME/10G         creates a thin volume
  *  PUT    /NAME/10G/thick   creates a thick one, and tells how far it is
+ *  PUT    /NAME/10G/tiered  or pinned: see {@link VolumeType}
+ *  PUT    /NAME/node/3      attaches it to the node with that id; 0 detaches it
  *  DELETE /NAME
  *  GET    /                 lists the volumes, and what the keeper has still to do
  * </pre>
@@ -49,22 +50,24 @@ public final class VolumeService {
             throws IOException, InterruptedException {
         final String[] words = request.getRequestURI().getPath().substring(1).split("/", -1);
         final String method = request.getRequestMethod();
-        final String provision = words.length > 2 ? words[2].toUpperCase(Locale.ROOT) : "THIN";
-        if (method.equals("PUT") && words.length > 1 && provision.matches("THIN|THICK")) {
-            final Volume volume = volumes.create(words[0], Volume.parseSize(words[1]), Provision.valueOf(provision));
-            if (volume.provision() == Provision.THICK) {
+        final String type = words.length > 2 ? words[2].toUpperCase(Locale.ROOT) : "THIN";
+        if (method.equals("PUT") && words.length > 2 && words[1].equalsIgnoreCase("node")) {
+            if (!words[2].matches("\\d{1,9}")) {
+                throw new IllegalArgumentException("name a node by its id, as in /NAME/node/3, not '" + words[2] + "'");
+            }
+            volumes.attach(words[0], Integer.parseInt(words[2]));
+        } else if (method.equals("PUT") && words.length > 1 && type.matches("THIN|THICK|TIERED|PINNED")) {
+            final Volume volume = volumes.create(words[0], Volume.parseSize(words[1]), VolumeType.valueOf(type));
+            if (volume.type().isPreallocated()) {
                 fill(volumes, volume, request);
             }
         } else if (method.equals("DELETE")) {
             volumes.delete(words[0]);
         } else if (!method.equals("GET")) {
-            throw new IllegalArgumentException("use PUT /NAME/10G, PUT /NAME/10G/thick, DELETE /NAME or GET /");
+            throw new IllegalArgumentException(
+                    "use PUT /NAME/10G, PUT /NAME/10G/thick (or tiered, or pinned), PUT /NAME/node/3, DELETE /NAME or GET /");
         }
-        final StringBuilder page = new StringBuilder();
-        for (final Volume volume : volumes.all().values()) {
-            page.append(volume.name() + " " + (volume.bytes() >> 20) + "M " + volume.provision() + "\n");
-        }
-        return Http.text(page.append(volumes.status()).append('\n').toString());
+        return Http.text(volumes.describe());
     }
 
     /** Takes long, so the answer begins now. It goes on if the client leaves: a PrintStream does not throw. */

@@ -2,52 +2,49 @@ package io.stowage.examples.blockstore;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
-import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.client.keeper.Location;
 import io.stowage.client.space.ExtentSettings;
-import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates, reads, writes and deletes volumes. One lock guards table and keeper, so one request runs at a time; whoever has to wait lets go of it.
- *
- * <p>A write goes to all current replicas, and is answered when two have it and the table knows of the one that has not.
- */
+/** Creates, reads, writes and deletes volumes. One lock guards table and keeper, so one request runs at a time; whoever has to wait lets go of it. */
 final class Volumes implements AutoCloseable {
-    private static final int REPLICAS_FOR_A_WRITE = 2;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
 
-    /** A copy passes through this process, and takes about three times its segment: 100 MiB for all. */
+    /** A copy passes through this process, and takes about three times its segment: 100 MiB for all. Conversions take twice as much. */
     private static final int MAX_COPIES = 8;
 
     /** So much of a thick volume is asked for at once. */
     private static final long ALLOCATION_BYTES = 64L * Volume.EXTENT_BYTES;
 
     private final Table table;
-    private final Daemons daemons;
     private final ExtentKeeper keeper;
+    private final Segments segments;
+    private final Shards shards;
+    private final Set<Integer> chunks = new HashSet<>();
 
     Volumes(final SessionContext session, final Table table) {
         this.table = table;
-        daemons = new Daemons(session.senderId());
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons)
+        final Daemons daemons = new Daemons(session.senderId());
+        keeper = ExtentKeeper.connect(Tiering.configure(new ExtentKeeper.Context(session, table, daemons))
+                .chunkListener(chunk -> chunks.add(chunk.id()))
                 .maxCopies(MAX_COPIES)
                 // Much more often than a large store would: whoever tries this one wants to see it happen.
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .compareIntervalNs(TimeUnit.SECONDS.toNanos(10)));
+        segments = new Segments(table, daemons, keeper);
+        shards = new Shards(segments);
     }
 
     /** Lets the keeper work, until the server refuses it for good. */
@@ -67,27 +64,35 @@ final class Volumes implements AutoCloseable {
         return new TreeMap<>(table.volumes());
     }
 
-    synchronized KeeperStatus status() {
-        return keeper.status();
+    /** A line for each volume, then the keeper's pending work. */
+    synchronized String describe() {
+        final StringBuilder page = new StringBuilder();
+        for (final Volume volume : table.volumes().values()) {
+            final int node = table.policy(volume.id()).attachedNode();
+            page.append(volume.name() + " " + (volume.bytes() >> 20) + "M " + volume.type())
+                    .append(node == 0 ? "\n" : " on node " + node + "\n");
+        }
+        return page.append(keeper.status() + "\n" + keeper.policyStatus() + "\n")
+                .toString();
     }
 
     /**
      * A thin volume gets each extent with its first write, a thick one all now: if there is no room for all, nothing is left of it. Asked again, it completes what a
      * crash has left half done.
      */
-    synchronized Volume create(final String name, final long bytes, final Provision provision)
+    synchronized Volume create(final String name, final long bytes, final VolumeType type)
             throws IOException, InterruptedException {
         final boolean isNew = !table.volumes().containsKey(name);
         if (isNew) {
             Thread.sleep(1);
-            table.add(new Volume(System.currentTimeMillis(), name, bytes, provision));
+            table.add(new Volume(System.currentTimeMillis(), name, bytes, type));
         }
         final Volume volume = Objects.requireNonNull(table.volumes().get(name));
-        if (volume.bytes() != bytes || volume.provision() != provision) {
+        if (volume.bytes() != bytes || volume.type() != type) {
             throw new IllegalStateException("there is another volume " + name + "; delete it first");
         }
         try {
-            for (long offset = 0; provision == Provision.THICK && offset < bytes; offset += ALLOCATION_BYTES) {
+            for (long offset = 0; type.isPreallocated() && offset < bytes; offset += ALLOCATION_BYTES) {
                 allocate(volume, offset, Math.min(bytes, offset + ALLOCATION_BYTES), System.nanoTime());
             }
         } catch (final StowageException | IOException failure) {
@@ -98,6 +103,23 @@ final class Volumes implements AutoCloseable {
             throw failure;
         }
         return volume;
+    }
+
+    /** Names the node that uses a volume, or 0 for none. The keeper finds it in the table's policy, and moves a replica of each extent there. */
+    synchronized void attach(final String name, final int node) throws IOException {
+        final Volume volume = table.volumes().get(name);
+        if (volume == null) {
+            throw new IllegalArgumentException("there is no volume " + name);
+        }
+        if (node != 0
+                && chunks.stream()
+                        .map(keeper::location)
+                        .filter(Objects::nonNull)
+                        .map(Location::node)
+                        .noneMatch(id -> id == node)) {
+            throw new IllegalArgumentException("no disk is on node " + node + "; 'stowage node list' shows the ids");
+        }
+        table.attach(volume, node);
     }
 
     synchronized void delete(final String name) throws IOException {
@@ -119,16 +141,17 @@ final class Volumes implements AutoCloseable {
     /** Reads within one extent. */
     synchronized byte[] read(final Volume volume, final long offset, final int length)
             throws IOException, InterruptedException {
+        final int at = (int) (offset % Volume.EXTENT_BYTES);
+        keeper.touch(volume.extentAt(offset));
         for (final long startNs = System.nanoTime(); ; pause(startNs)) {
             final Extent extent = extent(volume, offset);
-            if (extent == null || extent.generation() == 0) {
+            if (extent == null) {
                 return new byte[length];
             }
-            for (final Chunk chunk : replicas(extent)) {
-                final var answer = daemons.read(chunk, extent, (int) (offset % Volume.EXTENT_BYTES), length);
-                if (succeeds(answer, extent, chunk)) {
-                    return Arrays.copyOf(answer.join().body(), length);
-                }
+            final byte[] data =
+                    Shards.isCoded(extent) ? shards.read(extent, at, length) : segments.read(extent, at, length);
+            if (data != null) {
+                return data;
             }
         }
     }
@@ -140,9 +163,14 @@ final class Volumes implements AutoCloseable {
         if (extent(volume, offset) == null) {
             allocate(volume, offset, offset + 1, startNs);
         }
+        final int at = (int) (offset % Volume.EXTENT_BYTES);
+        keeper.touch(volume.extentAt(offset));
         for (; ; pause(startNs)) {
             final Extent extent = Objects.requireNonNull(extent(volume, offset));
-            if (!keeper.isCopying(extent.id()) && write(extent, (int) (offset % Volume.EXTENT_BYTES), data)) {
+            if (keeper.isCopying(extent.id())) {
+                continue;
+            }
+            if (Shards.isCoded(extent) ? shards.write(extent, at, data) : segments.write(extent, at, _ -> data)) {
                 return;
             }
         }
@@ -151,9 +179,10 @@ final class Volumes implements AutoCloseable {
     /** The extents from one offset to another. */
     private void allocate(final Volume volume, final long from, final long to, final long startNs)
             throws IOException, InterruptedException {
+        requireThere(volume);
         final List<CompletableFuture<Extent>> asked = new ArrayList<>();
         for (long offset = from; offset < to; offset += Volume.EXTENT_BYTES) {
-            asked.add(keeper.allocate(volume.extentAt(offset), Volume.kind(volume.provision())));
+            asked.add(keeper.allocate(volume.extentAt(offset), table.policy(volume.id())));
         }
         final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
         try {
@@ -177,45 +206,6 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    private boolean write(final Extent extent, final int offset, final byte[] data) throws IOException {
-        // By the clock, so that it goes on rising after a restart.
-        final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
-        final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
-        replicas(extent).forEach(chunk -> writes.put(chunk, daemons.write(chunk, extent, offset, data, generation)));
-        final List<Integer> missed = new ArrayList<>(extent.currentChunks());
-        for (final Map.Entry<Chunk, CompletableFuture<?>> write : writes.entrySet()) {
-            if (succeeds(write.getValue(), extent, write.getKey())) {
-                missed.remove(Integer.valueOf(write.getKey().id()));
-            }
-        }
-        if (extent.currentChunks().size() - missed.size() < REPLICAS_FOR_A_WRITE) {
-            return false;
-        }
-        final Extent written = Objects.requireNonNull(table.extent(extent.id())).withGeneration(generation);
-        if (extent.generation() == 0) {
-            // From now on a segment that is not on its disk is missing, and not just unwritten.
-            table.save(written);
-        }
-        table.raise(written);
-        for (final int chunk : missed) {
-            keeper.markStale(extent.id(), chunk);
-        }
-        return true;
-    }
-
-    private boolean succeeds(final CompletableFuture<?> answer, final Extent extent, final Chunk chunk)
-            throws IOException {
-        try {
-            answer.join();
-            return true;
-        } catch (final CompletionException failure) {
-            if (failure.getCause() instanceof Daemons.StaleException) {
-                keeper.markStale(extent.id(), chunk.id());
-            }
-            return false;
-        }
-    }
-
     /** Each request polls too: a stream of them could keep {@link #run} from the lock. */
     private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
         keeper.poll();
@@ -229,19 +219,10 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Those that are alive first; a silent one may still answer. */
-    private List<Chunk> replicas(final Extent extent) {
-        return extent.currentChunks().stream()
-                .map(keeper::chunk)
-                .filter(Objects::nonNull)
-                .sorted((one, other) -> Boolean.compare(other.isAlive(), one.isAlive()))
-                .toList();
-    }
-
     @SuppressWarnings("WaitNotInLoop") // Its callers loop.
     private void pause(final long startNs) throws IOException, InterruptedException {
         if (System.nanoTime() - startNs > PATIENCE_NS) {
-            throw new IOException("too few replicas answer; see stowage health");
+            throw new IOException("too few disks respond; see stowage health");
         }
         wait(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1) ? 1 : 100);
     }

@@ -37,6 +37,7 @@ final class LocalStore implements AutoCloseable {
         final int port = FreePorts.inARow(10) + 1;
         for (int n = 1; n <= disks; n++) {
             final StorageDaemon daemon = new StorageDaemon(
+                    "",
                     "datagram:localhost:" + server.datagramPort(),
                     secretsFile(Role.CHUNK).toString(),
                     disk(n).toString(),

@@ -3,7 +3,6 @@ package io.stowage.examples.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.stowage.codecs.Provision;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -44,8 +43,8 @@ class NbdServerTest {
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException, InterruptedException {
         store = new LocalStore(directory, 4, "2G");
-        store.volumes().create("disk", VOLUME_BYTES, Provision.THIN);
-        store.volumes().create("other", 1 << 20, Provision.THIN);
+        store.volumes().create("disk", VOLUME_BYTES, VolumeType.THIN);
+        store.volumes().create("other", 1 << 20, VolumeType.THIN);
         listener = NbdServer.start(0, store.volumes());
     }
 

@@ -37,6 +37,9 @@ import tools.jackson.databind.JsonNode;
 final class BlockStore implements AutoCloseable {
     static final int DISKS = 6;
 
+    /** The directory of a daemon's PERFORMANCE tier. */
+    static final String FAST = "fast/thick";
+
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
     /** A member takes datagrams so far above its first port. */
     private static final int DATAGRAM_PORT = 5;
@@ -293,7 +296,7 @@ final class BlockStore implements AutoCloseable {
     /** The files of each extent, by its id. */
     Map<String, List<File>> replicas() {
         return daemons.stream()
-                .flatMap(daemon -> daemon.files("thin", "thick").stream())
+                .flatMap(daemon -> daemon.files("thin", "thick", FAST).stream())
                 .collect(Collectors.groupingBy(
                         file -> file.getName().substring(file.getName().lastIndexOf('-') + 1),
                         TreeMap::new,
@@ -323,7 +326,7 @@ final class BlockStore implements AutoCloseable {
     }
 
     private String countsInDisorder() {
-        final Map<Integer, List<Long>> counted = new TreeMap<>();
+        final Map<String, List<Long>> counted = new TreeMap<>();
         for (final JsonNode row : order("chunk", "space")) {
             final boolean isThere = daemons.stream()
                     .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt());
@@ -334,10 +337,10 @@ final class BlockStore implements AutoCloseable {
                             : row.get(name).asLong())
                     .toList();
             if (figures.stream().anyMatch(figure -> figure != 0)) {
-                counted.put(row.get("chunk").asInt(), figures);
+                counted.put(row.get("chunk").asInt() + " " + row.get("tier").asString(), figures);
             }
         }
-        final Map<Integer, List<Long>> found = new TreeMap<>();
+        final Map<String, List<Long>> found = new TreeMap<>();
         for (final Daemon daemon : daemons) {
             final long segments = daemon.files("thin", "thick").size();
             final long thinBytes = daemon.files("thin").stream()
@@ -345,8 +348,12 @@ final class BlockStore implements AutoCloseable {
                     .sum();
             if (segments > 0) {
                 found.put(
-                        daemon.chunk(),
+                        daemon.chunk() + " CAPACITY",
                         List.of(segments, daemon.files("thick").size() * EXTENT_BYTES, thinBytes, 0L, 0L));
+            }
+            final long fast = daemon.files(FAST).size();
+            if (fast > 0) {
+                found.put(daemon.chunk() + " PERFORMANCE", List.of(fast, fast * EXTENT_BYTES, 0L, 0L, 0L));
             }
         }
         return counted.equals(found) ? "" : "Stowage counts " + counted + ", the disks have " + found;

@@ -2,9 +2,7 @@ package io.stowage.tools.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Three users of a {@link BlockStore}, each with a volume, who write and check their bytes in rounds: fio, qemu-io, and a file system that is copied there and back. */
 final class DiskUsers implements AutoCloseable {
@@ -30,12 +27,12 @@ final class DiskUsers implements AutoCloseable {
     private static final int PATTERN_BYTES = 24 << 20;
 
     private final Path root;
-    private final BlockStore store;
     private final byte[] patterns = new byte[PATTERN_BYTES];
     private final CountDownLatch end = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<Integer>> users = new ArrayList<>();
-    private final Process relay;
+    private final NbdPrograms programs;
+    private final String relay;
 
     private interface Round {
         void run(Random random) throws IOException, InterruptedException;
@@ -43,17 +40,11 @@ final class DiskUsers implements AutoCloseable {
 
     DiskUsers(final Path root, final BlockStore store, final long seed) throws IOException {
         this.root = root;
-        this.store = store;
+        programs = new NbdPrograms(root, store);
         store.ask("PUT", "/fio/24M");
         store.ask("PUT", "/patterns/24M/thick");
         store.ask("PUT", "/image/8M");
-        // As a virtual machine does, fio goes through QEMU, which connects again when the volume service is back.
-        relay = new ProcessBuilder(
-                        "qemu-nbd", "--persistent", "--socket", socket().toString(), "--image-opts", volume("fio"))
-                .redirectErrorStream(true)
-                .redirectOutput(root.resolve("relay.log").toFile())
-                .start();
-        store.await(() -> Files.exists(socket()) ? "" : "qemu-nbd does not listen");
+        relay = programs.relay("fio");
         users.add(threads.submit(rounds(this::verifyWithFio, seed, 0)));
         users.add(threads.submit(rounds(this::writePatterns, seed + 1, 2)));
         users.add(threads.submit(rounds(this::copyAFileSystem, seed + 2, 8)));
@@ -61,7 +52,9 @@ final class DiskUsers implements AutoCloseable {
 
     /** The programs that this machine lacks. */
     static List<String> missing() {
-        return PROGRAMS.stream().filter(name -> find(name).isEmpty()).toList();
+        return PROGRAMS.stream()
+                .filter(name -> NbdPrograms.find(name).isEmpty())
+                .toList();
     }
 
     /** Throws what has stopped one of them. */
@@ -81,7 +74,7 @@ final class DiskUsers implements AutoCloseable {
             rounds.add(user.get());
         }
         final Path copy = root.resolve("patterns.copy");
-        run("nbdcopy", "nbd://127.0.0.1:" + store.nbdPort() + "/patterns", copy.toString());
+        programs.run("nbdcopy", programs.uri("patterns"), copy.toString());
         assertThat(Arrays.mismatch(Files.readAllBytes(copy), patterns))
                 .as("first wrong byte")
                 .isNegative();
@@ -91,11 +84,11 @@ final class DiskUsers implements AutoCloseable {
     /** Lets fio write, or verify, the first block of each extent of another volume. */
     void touchEachExtent(final String volume, final int extents, final String mode)
             throws IOException, InterruptedException {
-        run(
+        programs.run(
                 "fio",
                 "--name=" + volume,
                 "--ioengine=nbd",
-                "--uri=nbd://127.0.0.1:" + store.nbdPort() + '/' + volume,
+                "--uri=" + programs.uri(volume),
                 "--rw=write:4092k",
                 "--bs=4k",
                 "--size=" + 4 * extents + "m",
@@ -119,11 +112,11 @@ final class DiskUsers implements AutoCloseable {
     }
 
     private void verifyWithFio(final Random random) throws IOException, InterruptedException {
-        run(
+        programs.run(
                 "fio",
                 "--name=verify",
                 "--ioengine=nbd",
-                "--uri=nbd+unix:///?socket=" + socket(),
+                "--uri=" + relay,
                 "--rw=randwrite",
                 "--bs=32k",
                 "--size=24m",
@@ -137,7 +130,8 @@ final class DiskUsers implements AutoCloseable {
 
     /** At any byte, and across the ends of extents. What is read was written in any round before. */
     private void writePatterns(final Random random) throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>(List.of("qemu-io", "--image-opts", volume("patterns")));
+        final List<String> command =
+                new ArrayList<>(List.of("qemu-io", "--image-opts", programs.imageOptions("patterns")));
         for (int i = 0; i < 6; i++) {
             final int length = 1 + random.nextInt(200_000);
             final int offset = random.nextInt(PATTERN_BYTES - length);
@@ -153,7 +147,7 @@ final class DiskUsers implements AutoCloseable {
             command.addAll(
                     List.of("-c", "read -q -P " + Byte.toUnsignedInt(patterns[from]) + " " + from + " " + (to - from)));
         }
-        assertThat(run(command.toArray(String[]::new))).isEmpty();
+        assertThat(programs.run(command.toArray(String[]::new))).isEmpty();
     }
 
     private void copyAFileSystem(final Random random) throws IOException, InterruptedException {
@@ -164,57 +158,26 @@ final class DiskUsers implements AutoCloseable {
         final Path there = root.resolve("there.img");
         final Path back = root.resolve("back.img");
         Files.deleteIfExists(there);
-        run("mke2fs", "-q", "-t", "ext4", "-d", files.toString(), there.toString(), "8M");
-        run("qemu-img", "convert", "-n", "-f", "raw", there.toString(), "--target-image-opts", volume("image"));
-        run("qemu-img", "convert", "--image-opts", volume("image"), "-O", "raw", back.toString());
+        programs.run("mke2fs", "-q", "-t", "ext4", "-d", files.toString(), there.toString(), "8M");
+        programs.run(
+                "qemu-img",
+                "convert",
+                "-n",
+                "-f",
+                "raw",
+                there.toString(),
+                "--target-image-opts",
+                programs.imageOptions("image"));
+        programs.run(
+                "qemu-img", "convert", "--image-opts", programs.imageOptions("image"), "-O", "raw", back.toString());
         assertThat(Files.mismatch(there, back)).as("first wrong byte").isNegative();
-        run("e2fsck", "-fn", back.toString());
-    }
-
-    private String volume(final String name) {
-        return "driver=nbd,server.type=inet,server.host=127.0.0.1,server.port=" + store.nbdPort() + ",export=" + name
-                + ",reconnect-delay=300,open-timeout=300";
-    }
-
-    private Path socket() {
-        return root.resolve("fio.sock");
-    }
-
-    private String run(final String... command) throws IOException, InterruptedException {
-        final List<String> words = new ArrayList<>(List.of(command));
-        words.set(0, find(command[0]));
-        final Path log = Files.createTempFile(root, command[0], ".log");
-        final Process process = new ProcessBuilder(words)
-                .directory(root.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            final int status = process.waitFor();
-            final String said = Files.readString(log, StandardCharsets.ISO_8859_1);
-            assertThat(status).as("%s: %s", words, said).isZero();
-            Files.delete(log);
-            return said;
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-    }
-
-    /** The programs for file systems are not on every user's path. Empty where there is none. */
-    private static String find(final String program) {
-        return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .map(Path::toString)
-                .findFirst()
-                .orElse("");
+        programs.run("e2fsck", "-fn", back.toString());
     }
 
     @Override
     public void close() {
         threads.shutdownNow();
         threads.close();
-        relay.destroyForcibly();
+        programs.close();
     }
 }

@@ -1,0 +1,36 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+import java.util.stream.Stream;
+
+/** The extent kinds of this store, by the names that they have in the {@link Table}. */
+enum Layout {
+    THIN(replicas(Tier.CAPACITY, Provision.THIN, Priority.NORMAL)),
+    THICK(replicas(Tier.CAPACITY, Provision.THICK, Priority.NORMAL)),
+    FAST(replicas(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL)),
+    PINNED(replicas(Tier.PERFORMANCE, Provision.THICK, Priority.PRIORITIZED)),
+    CODED(ExtentKind.erasureCode(
+            SpaceClass.of(Tier.CAPACITY, Provision.THIN, Priority.NORMAL), Volume.EXTENT_BYTES / 2, 2, 1));
+
+    @SuppressWarnings("ImmutableEnumChecker") // A record of numbers.
+    final ExtentKind kind;
+
+    Layout(final ExtentKind kind) {
+        this.kind = kind;
+    }
+
+    static Layout of(final ExtentKind kind) {
+        return Stream.of(values())
+                .filter(layout -> layout.kind.equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static ExtentKind replicas(final Tier tier, final Provision provision, final Priority priority) {
+        return ExtentKind.replicas(SpaceClass.of(tier, provision, priority), Volume.EXTENT_BYTES, 3);
+    }
+}

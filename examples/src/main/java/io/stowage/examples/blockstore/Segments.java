@@ -1,0 +1,107 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKeeper;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to read or write the segments of an extent, under the lock of {@link Volumes}.
+ *
+ * <p>A write goes to all current segments, and succeeds when two have it and the table marks the third as stale.
+ */
+final class Segments {
+    private static final int SEGMENTS_FOR_A_WRITE = 2;
+
+    private final Table table;
+    private final Daemons daemons;
+    private final ExtentKeeper keeper;
+
+    Segments(final Table table, final Daemons daemons, final ExtentKeeper keeper) {
+        this.table = table;
+        this.daemons = daemons;
+        this.keeper = keeper;
+    }
+
+    /** Reads any replica; null if none responds. */
+    byte @Nullable [] read(final Extent extent, final int offset, final int length) throws IOException {
+        for (final Chunk chunk : chunks(extent)) {
+            final byte[] data = read(chunk, extent, offset, length);
+            if (data != null) {
+                return data;
+            }
+        }
+        return null;
+    }
+
+    byte @Nullable [] read(final Chunk chunk, final Extent extent, final int offset, final int length)
+            throws IOException {
+        if (extent.generation() == 0) {
+            return new byte[length];
+        }
+        final var answer = daemons.read(chunk, extent, offset, length);
+        return succeeds(answer, extent, chunk) ? Arrays.copyOf(answer.join().body(), length) : null;
+    }
+
+    /** Writes to each chunk its data; false if too few respond. */
+    boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data) throws IOException {
+        // By the clock, so that it goes on rising after a restart.
+        final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
+        final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
+        for (final Chunk chunk : chunks(extent)) {
+            writes.put(chunk, daemons.write(chunk, extent, offset, data.apply(chunk), generation));
+        }
+        final List<Integer> missed = new ArrayList<>(extent.currentChunks());
+        for (final Map.Entry<Chunk, CompletableFuture<?>> write : writes.entrySet()) {
+            if (succeeds(write.getValue(), extent, write.getKey())) {
+                missed.remove(Integer.valueOf(write.getKey().id()));
+            }
+        }
+        if (extent.currentChunks().size() - missed.size() < SEGMENTS_FOR_A_WRITE) {
+            return false;
+        }
+        final Extent written = Objects.requireNonNull(table.extent(extent.id())).withGeneration(generation);
+        if (extent.generation() == 0) {
+            // From now on a segment that is not on its disk is missing, and not just unwritten.
+            table.save(written);
+        } else {
+            table.raise(written);
+        }
+        for (final int chunk : missed) {
+            keeper.markStale(extent.id(), chunk);
+        }
+        return true;
+    }
+
+    /** The chunks with current segments, responsive ones first. The others may still answer. */
+    List<Chunk> chunks(final Extent extent) {
+        return extent.currentChunks().stream()
+                .map(keeper::chunk)
+                .filter(Objects::nonNull)
+                .sorted((one, other) -> Boolean.compare(other.isAlive(), one.isAlive()))
+                .toList();
+    }
+
+    private boolean succeeds(final CompletableFuture<?> answer, final Extent extent, final Chunk chunk)
+            throws IOException {
+        try {
+            answer.join();
+            return true;
+        } catch (final CompletionException failure) {
+            if (failure.getCause() instanceof Daemons.StaleException) {
+                keeper.markStale(extent.id(), chunk.id());
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Conversion;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.Segment;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Moves the data when the keeper sinks or elevates an extent, or rebuilds a shard.
+ *
+ * <p>New segments get the generation that the table has. After an interrupted write one source may be newer, and its generation would make the other shards stale.
+ */
+final class Tiering {
+    /** The time scale of the policies, {@code -DpolicyMs}. The keeper's default is ten minutes, which is too long to watch. */
+    private static final long POLICY_NS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("policyMs", 5_000));
+
+    private Tiering() {}
+
+    static ExtentKeeper.Context configure(final ExtentKeeper.Context context) {
+        return context.sinkAfterIdleNs(6 * POLICY_NS, 3 * POLICY_NS)
+                .elevationWindowNs(POLICY_NS)
+                .attachmentDelayNs(POLICY_NS)
+                .policyScanIntervalNs(POLICY_NS);
+    }
+
+    /** Reads the old segments, and writes all the new ones. */
+    static CompletableFuture<Long> convert(final Daemons daemons, final Conversion conversion) {
+        final Extent from = conversion.extent();
+        if (conversion.isInPlace()) {
+            return CompletableFuture.completedFuture(from.generation());
+        }
+        final List<Chunk> destinations = conversion.destinations();
+        final List<Segment> segments =
+                destinations.stream().map(each -> new Segment(each.id(), false)).toList();
+        final Extent to = new Extent(from.id(), conversion.target(), 0, segments);
+        return read(daemons, from, conversion.sources().subList(0, from.kind().needed()))
+                .thenCompose(read -> {
+                    final byte[] data = Shards.isCoded(from)
+                            ? ErasureCode.decode(read)
+                            : read.values().iterator().next();
+                    final byte[][] written =
+                            Shards.isCoded(to) ? ErasureCode.encode(data) : new byte[][] {data, data, data};
+                    return CompletableFuture.allOf(destinations.stream()
+                            .map(chunk ->
+                                    daemons.write(chunk, to, 0, written[to.indexOf(chunk.id())], from.generation()))
+                            .toArray(CompletableFuture<?>[]::new));
+                })
+                .thenApply(_ -> from.generation());
+    }
+
+    /** Moves a shard, or computes it from the other two. */
+    static CompletableFuture<Long> copyShard(final Daemons daemons, final Copy copy) {
+        final Extent extent = copy.extent();
+        return read(daemons, extent, copy.sources())
+                .thenApply(shards -> ErasureCode.shard(shards, copy.index()))
+                .thenCompose(shard ->
+                        daemons.write(copy.destination(), extent.withGeneration(0), 0, shard, extent.generation()))
+                .thenApply(_ -> extent.generation());
+    }
+
+    /** Whole segments, by their indexes. */
+    private static CompletableFuture<Map<Integer, byte[]>> read(
+            final Daemons daemons, final Extent extent, final List<Chunk> sources) {
+        final Map<Integer, byte[]> segments = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(sources.stream()
+                        .map(chunk -> daemons.read(chunk, extent, 0, Volume.EXTENT_BYTES)
+                                .thenAccept(answer -> segments.put(extent.indexOf(chunk.id()), answer.body())))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> segments);
+    }
+}

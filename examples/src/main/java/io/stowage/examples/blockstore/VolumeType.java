@@ -1,0 +1,28 @@
+package io.stowage.examples.blockstore;
+
+import io.stowage.client.keeper.ExtentPolicy;
+
+/** Where a volume keeps its extents. */
+enum VolumeType {
+    /** Three replicas, allocated by the first write. */
+    THIN,
+    /** Three replicas, allocated when the volume is created. */
+    THICK,
+    /** Like a thin volume, but in the fast tier while an extent is in use, and in an erasure code otherwise. */
+    TIERED,
+    /** Like a thick volume, but always in the fast tier. */
+    PINNED;
+
+    ExtentPolicy policy() {
+        return switch (this) {
+            case THIN -> ExtentPolicy.of(Layout.THIN.kind);
+            case THICK -> ExtentPolicy.of(Layout.THICK.kind);
+            case TIERED -> ExtentPolicy.tiered(Layout.FAST.kind, Layout.CODED.kind);
+            case PINNED -> ExtentPolicy.of(Layout.PINNED.kind);
+        };
+    }
+
+    boolean isPreallocated() {
+        return this == THICK || this == PINNED;
+    }
+}
