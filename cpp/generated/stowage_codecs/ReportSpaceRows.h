@@ -496,11 +496,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(39));
+            dimensions.blockLength(static_cast<std::uint16_t>(51));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 39;
+            m_blockLength = 51;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -514,7 +514,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 39;
+            return 51;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1135,6 +1135,142 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *prefetchedBytesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t prefetchedBytesId() SBE_NOEXCEPT
+        {
+            return 13;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t prefetchedBytesSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool prefetchedBytesInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= prefetchedBytesSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t prefetchedBytesEncodingOffset() SBE_NOEXCEPT
+        {
+            return 39;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t prefetchedBytesNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT64;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t prefetchedBytesMinValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint64_t prefetchedBytesMaxValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0xfffffffffffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t prefetchedBytesEncodingLength() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD std::uint64_t prefetchedBytes() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT64_C(0xffffffffffffffff);
+            }
+
+            std::uint64_t val;
+            std::memcpy(&val, m_buffer + m_offset + 39, sizeof(std::uint64_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+        }
+
+        Rows &prefetchedBytes(const std::uint64_t value) SBE_NOEXCEPT
+        {
+            std::uint64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+            std::memcpy(m_buffer + m_offset + 39, &val, sizeof(std::uint64_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *prefetchedSegmentsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t prefetchedSegmentsId() SBE_NOEXCEPT
+        {
+            return 14;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t prefetchedSegmentsSinceVersion() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD bool prefetchedSegmentsInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= prefetchedSegmentsSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t prefetchedSegmentsEncodingOffset() SBE_NOEXCEPT
+        {
+            return 47;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t prefetchedSegmentsNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t prefetchedSegmentsMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t prefetchedSegmentsMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t prefetchedSegmentsEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t prefetchedSegments() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 4)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 47, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &prefetchedSegments(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 47, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -1174,6 +1310,14 @@ public:
             builder << ", ";
             builder << R"("localBytes": )";
             builder << +writer.localBytes();
+
+            builder << ", ";
+            builder << R"("prefetchedBytes": )";
+            builder << +writer.prefetchedBytes();
+
+            builder << ", ";
+            builder << R"("prefetchedSegments": )";
+            builder << +writer.prefetchedSegments();
 
             builder << '}';
 

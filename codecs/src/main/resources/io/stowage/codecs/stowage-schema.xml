@@ -770,6 +770,8 @@
       <field name="provision" id="10" type="Provision" description="Provision"/>
       <field name="priority" id="11" type="Priority" description="Priority"/>
       <field name="localBytes" id="12" type="uint64" presence="optional" sinceVersion="4" description="Of these bytes, replicas on the node where their volume is attached. Balance leaves them there. Not part of the checksum"/>
+      <field name="prefetchedBytes" id="13" type="uint64" presence="optional" sinceVersion="4" description="Nominal bytes of segments that are reserved for future extents; not included in bytes. Needs feature level 4"/>
+      <field name="prefetchedSegments" id="14" type="uint32" presence="optional" sinceVersion="4" description="Their number. Unless it is 0, the two add a second word to the checksum: that of a row whose segments and bytes are 0, and whose rxSegments and rxBytes are these two, negated"/>
     </group>
   </sbe:message>
 
@@ -1098,6 +1100,15 @@
   <sbe:message name="StopLockQuery" id="171" sinceVersion="4" description="Who holds the stop lock">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
+  <sbe:message name="PrefetchQuery" id="179" sinceVersion="4" description="How many placements of one kind an extent manager may hold in stock. Ask every second while you hold any">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="segmentBytes" id="2" type="uint64" description="Nominal size of a segment, bytes"/>
+    <field name="pool" id="3" type="uint32" description="Pool id; 0: the default pool"/>
+    <field name="segments" id="4" type="uint8" description="Segments of an extent"/>
+    <field name="tier" id="5" type="Tier" description="Tier"/>
+    <field name="provision" id="6" type="Provision" description="Provision"/>
+    <field name="priority" id="7" type="Priority" description="Priority"/>
+  </sbe:message>
 
   <!-- Replies to commands -->
 
@@ -1294,6 +1305,8 @@
       <field name="chunk" id="27" type="uint32" description="Chunk id"/>
       <field name="segments" id="28" type="uint32" description="Segments of the last reports"/>
       <field name="tier" id="29" type="Tier" description="Tier"/>
+      <field name="prefetched" id="30" type="uint64" presence="optional" sinceVersion="4" description="Bytes: nominal size of the segments that extent managers hold in stock for future extents"/>
+      <field name="prefetchedPrioritized" id="31" type="uint64" presence="optional" sinceVersion="4" description="of which PRIORITIZED, bytes"/>
     </group>
   </sbe:message>
 
@@ -1389,6 +1402,8 @@
       <field name="chunkNarrowest" id="47" type="uint8" presence="optional" sinceVersion="3" description="Segments of the narrowest extent that it may have on the chunk that was asked for; 0: not known, or it has none"/>
       <field name="spreadReport" id="48" type="SpreadReportState" presence="optional" sinceVersion="4" description="Whether its spread report can be relied on"/>
       <field name="spreadReportAgeMs" id="49" type="int64" presence="optional" sinceVersion="4" description="Age of that report, milliseconds; -1: there is none"/>
+      <field name="prefetchedBytes" id="65" type="uint64" presence="optional" sinceVersion="4" description="Nominal bytes that it holds in stock for future extents, as of its last report"/>
+      <field name="prefetchedSegments" id="66" type="uint64" presence="optional" sinceVersion="4" description="The segments of that stock"/>
     </group>
   </sbe:message>
 
@@ -1723,6 +1738,10 @@
     <field name="leftMs" id="3" type="int64" description="Time until it expires, milliseconds"/>
     <field name="nodes" id="4" type="uint32" description="Nodes that it keeps in maintenance"/>
     <field name="holder" id="5" type="Name" description="Who took it"/>
+  </sbe:message>
+  <sbe:message name="PrefetchReply" id="279" sinceVersion="4" description="Reply to PrefetchQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="extents" id="2" type="uint64" description="Refill the stock up to this many, and release what exceeds it by half. 0: the pool is nearly full, a request is waiting for the space, or no such extent can be placed"/>
   </sbe:message>
 
   <!-- Events: pushed to sessions that they concern -->

@@ -57,7 +57,7 @@ public record Limits(
         require("reservation-rows", reservationRows, 20_000_000);
     }
 
-    /** Room for a mid-sized cluster: 16,384 chunks, 128 extent managers, a million rows; about 160 MiB. */
+    /** Room for a mid-sized cluster: 16,384 chunks, 128 extent managers, a million rows; about 180 MiB. */
     public static Limits defaults() {
         return new Limits(16_384, 16_384, 64, 16_384, 128, 1 << 20, 1 << 18, 1 << 18);
     }

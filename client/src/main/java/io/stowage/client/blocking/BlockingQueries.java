@@ -166,6 +166,17 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
+     * The prefetched placements of the extent managers, as of their last reports.
+     *
+     * @return one entry for each that has any, in the order of their ids.
+     */
+    public List<PrefetchRow> prefetched() {
+        return ems(row -> row.prefetchedBytes() > 0
+                ? new PrefetchRow((int) row.em(), row.prefetchedSegments(), row.prefetchedBytes())
+                : null);
+    }
+
+    /**
      * Extent managers whose report is waited for: since the state was started afresh nothing is placed before they have told what they hold, or
      * were removed.
      *

@@ -58,4 +58,17 @@ public record SpaceRow(
         long thinNewAgingPrioritized,
         long thinPendingPrioritized,
         long thinRxPrioritized,
-        long thinNominalPrioritized) {}
+        long thinNominalPrioritized) {
+    /** {@return nominal bytes that extent managers hold in stock for future extents: the remaining term of {@link #allocated}} */
+    public long prefetched() {
+        return allocated
+                - thick
+                - thickPending
+                - thickRx
+                - thinUsed
+                - thinNewFresh
+                - thinNewAging
+                - thinPending
+                - thinRx;
+    }
+}

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Asks for the chunks of new extents, and goes on asking for as long as waiting helps. */
 final class Allocations {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int WISHES_PER_POLL = 1_024;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** For so long a refusal is not believed that may pass, though the server cannot tell. */
@@ -62,6 +63,7 @@ final class Allocations {
     private final Books books;
     private final ChunkMap chunks;
     private final ReportRequests reports;
+    private final Prefetcher prefetcher;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, Wish> wishes = new HashMap<>();
     private final Agenda<Wish> due = new Agenda<>();
@@ -76,25 +78,50 @@ final class Allocations {
     /** When a reply was last found lost. */
     private @Nullable Long lostAtNs;
 
-    Allocations(final Parts parts) {
+    Allocations(final Parts parts, final Prefetcher prefetcher) {
+        this.prefetcher = prefetcher;
         books = parts.books();
         chunks = parts.chunks();
         reports = parts.reports();
     }
 
     CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long timeNs) {
-        final Wish known = wishes.get(id);
+        final Wish known = wishes.isEmpty() ? null : wishes.get(id);
         if (known != null && !known.result.isDone()) {
             return known.result;
         }
         final Wish wish = new Wish(id, policy);
-        if (stopped == null) {
-            wishes.put(id, wish);
-            due.add(wish, timeNs);
-        } else {
+        if (stopped != null) {
             wish.result.completeExceptionally(stopped);
+            return wish.result;
         }
+        if (prefetcher.isEnabled() && books.extent(id) == null) {
+            final boolean isHit = takeFromStock(wish);
+            prefetcher.onAllocation(wish.kind(), policy, isHit, timeNs);
+            if (isHit) {
+                return wish.result;
+            }
+        }
+        wishes.put(id, wish);
+        due.add(wish, timeNs);
         return wish.result;
+    }
+
+    /** Ends the wish, unless the stock is empty. */
+    private boolean takeFromStock(final Wish wish) {
+        try {
+            Extent extent = prefetcher.take(wish.id, wish.kind(), wish.policy);
+            if (extent == null && wish.mayFallBack() && !prefetcher.isConnected()) {
+                extent = prefetcher.take(wish.id, Objects.requireNonNull(wish.policy.capacity()), wish.policy);
+            }
+            if (extent == null) {
+                return false;
+            }
+            wish.result.complete(extent);
+        } catch (final IOException notSaved) {
+            wish.result.completeExceptionally(notSaved);
+        }
+        return true;
     }
 
     /** The extent is deleted before it has begun. */
@@ -114,12 +141,14 @@ final class Allocations {
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         int work = answer();
-        for (Wish wish; (wish = due.next(nowNs)) != null; work++) {
+        for (Wish wish; work < WISHES_PER_POLL && (wish = due.next(nowNs)) != null; work++) {
             final Extent extent = books.extent(wish.id);
             if (wish.result.isDone()) {
                 wishes.remove(wish.id, wish);
             } else if (extent != null) {
                 complete(wish, extent);
+            } else if (prefetcher.isEnabled() && takeFromStock(wish)) {
+                wishes.remove(wish.id, wish);
             } else if (!ask(protocol, wish)) {
                 due.add(wish, nowNs + SOON_NS);
                 break;
@@ -150,8 +179,21 @@ final class Allocations {
 
     /** Starts a request for one extent. */
     static ReserveRequest describe(final ReserveRequest request, final ExtentKind kind, final Purpose purpose) {
+        return describe(request, kind, purpose, 1);
+    }
+
+    /** Starts a request for new extents. Their node and zone must be known to the server. */
+    static ReserveRequest describeNew(
+            final ReserveRequest request, final ExtentKind kind, final ExtentPolicy policy, final int extents) {
+        return describe(request, kind, Purpose.NEW, extents)
+                .preferZone(policy.preferredZone())
+                .localNode(kind.dataShards() == 0 ? policy.attachedNode() : 0);
+    }
+
+    private static ReserveRequest describe(
+            final ReserveRequest request, final ExtentKind kind, final Purpose purpose, final int extents) {
         request.clear()
-                .item(kind.spaceClass(), purpose, 1)
+                .item(kind.spaceClass(), purpose, extents)
                 .segmentBytes(kind.segmentBytes())
                 .pool(kind.pool());
         return kind.dataShards() == 0
@@ -163,10 +205,7 @@ final class Allocations {
         if (!chunks.isKnown() && (wish.policy.attachedNode() != 0 || wish.policy.preferredZone() != 0)) {
             return false;
         }
-        final ExtentPolicy policy = chunks.withKnownLocations(wish.policy);
-        describe(request, wish.kind(), Purpose.NEW)
-                .preferZone(policy.preferredZone())
-                .localNode(wish.kind().dataShards() == 0 ? policy.attachedNode() : 0);
+        describeNew(request, wish.kind(), chunks.withKnownLocations(wish.policy), 1);
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
             asked.put(correlationId, wish);
@@ -183,13 +222,14 @@ final class Allocations {
         }
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            final boolean waits = isWorthWaiting(wish, item);
+            final boolean waits = prefetcher.makesSpace(wish.kind(), item.reason()) || isWorthWaiting(wish, item);
             if (waits) {
                 // It frees what thin extents do not use.
                 reports.want();
             }
             if (wish.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
                 wish.isFallingBack = true;
+                prefetcher.onFallback(wish.kind(), wish.policy);
                 wish.mayWaitForFirst = waits;
                 askAgain(wish, 0);
             } else {

@@ -7,7 +7,10 @@ import io.stowage.client.space.Reposition;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +22,11 @@ final class Books {
     private final ExtentTable table;
     private final ExtentLedger ledger = new ExtentLedger(LEDGER_ROWS);
 
-    /** For extents that no report covers yet, the newest space version that reserved a segment. Dropping an older segment under it counts later, never too early. */
-    private final Map<Long, Long> versions = new HashMap<>();
+    /**
+     * For each space version that no report covers yet, the extents that got a segment under it. An extent counts under its newest: dropping an older segment
+     * under that counts later, never too early.
+     */
+    private final NavigableMap<Long, LongHashSet> unreported = new TreeMap<>();
 
     private final ExtentIndex extentIndex = new ExtentIndex();
     private final long[] extentsByWidth = new long[Long.SIZE];
@@ -84,8 +90,17 @@ final class Books {
     /** The ledger takes it when the caller accepts the reply. */
     void add(final Extent extent, final long version) throws IOException {
         table.save(extent);
-        versions.put(extent.id(), version);
+        noteVersion(extent.id(), version);
         count(extent, 1);
+    }
+
+    /** An extent whose segments were in stock. */
+    void addPrefetched(final Extent extent) throws IOException {
+        add(extent, ledger.version());
+        for (final Segment segment : extent.segments()) {
+            ledger.usePrefetched(
+                    segment.chunk(), extent.kind().spaceClass(), extent.kind().segmentBytes());
+        }
     }
 
     /** A stale segment keeps its space: it is renewed there, if it can be. */
@@ -106,7 +121,7 @@ final class Books {
                 extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation));
         drop(protocol, extent, extent.segments().get(index));
         protocol.endReposition(reposition, true);
-        versions.merge(extent.id(), reposition.version(), Math::max);
+        noteVersion(extent.id(), reposition.version());
     }
 
     /**
@@ -120,19 +135,19 @@ final class Books {
         final ExtentKind kind = before.kind();
         for (final Segment segment : before.segments()) {
             if (version == 0) {
-                protocol.makeThin(version(before), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+                protocol.makeThin(version(before.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
             } else {
                 drop(protocol, before, segment);
             }
         }
         if (version != 0) {
-            versions.merge(before.id(), version, Math::max);
+            noteVersion(before.id(), version);
         }
     }
 
     /** Whether a report is known to cover all segments of an extent. */
     boolean isReported(final long id) {
-        return !versions.containsKey(id);
+        return version(id) == 0;
     }
 
     void remove(final ExtentProtocol protocol, final Extent extent) throws IOException {
@@ -140,11 +155,11 @@ final class Books {
         count(extent, -1);
         extentIndex.remove(extent.id());
         extent.segments().forEach(segment -> drop(protocol, extent, segment));
-        versions.remove(extent.id());
+        unreported.values().forEach(ids -> ids.remove(extent.id()));
     }
 
     void onReported(final long version) {
-        versions.values().removeIf(reserved -> reserved < version);
+        unreported.headMap(version).clear();
     }
 
     private void change(final Extent before, final Extent after) throws IOException {
@@ -155,11 +170,21 @@ final class Books {
 
     private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
-        protocol.removeSegments(version(extent), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+        protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
     }
 
-    private long version(final Extent extent) {
-        return versions.getOrDefault(extent.id(), 0L);
+    private void noteVersion(final long id, final long version) {
+        unreported.computeIfAbsent(version, _ -> new LongHashSet()).add(id);
+    }
+
+    private long version(final long id) {
+        for (final Map.Entry<Long, LongHashSet> each :
+                unreported.descendingMap().entrySet()) {
+            if (each.getValue().contains(id)) {
+                return each.getKey();
+            }
+        }
+        return 0;
     }
 
     private void count(final Extent extent, final long sign) {

@@ -6,12 +6,14 @@ import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
@@ -28,6 +30,11 @@ final class ChunkMap implements ChunkListing.Listener {
     private final Int2IntCounterMap chunksByNode = new Int2IntCounterMap(0);
     private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
     private final Set<Integer> changed = new LinkedHashSet<>();
+
+    /** By chunk, a bit for each tier in which it has capacity; none while a stop check covers its node. */
+    private final Int2IntHashMap openTiers = new Int2IntHashMap(-1);
+
+    private Runnable updateListener = () -> {};
     private @Nullable ChunkListing listing;
     private LeaseHintListener leaseHints = (_, _) -> {};
     private boolean isKnown;
@@ -49,6 +56,16 @@ final class ChunkMap implements ChunkListing.Listener {
                 || (chunk.health() == Health.HEALTHY
                         && chunk.adminState() == AdminState.IN_USE
                         && chunk.isolation() == Isolation.NONE);
+    }
+
+    /** Sets what runs after each listing and each change of a state, before the protocol acts on them. */
+    void listen(final Runnable listener) {
+        updateListener = listener;
+    }
+
+    /** Whether a chunk takes new segments, and is not about to stop. */
+    boolean isOpen(final int id, final Tier tier) {
+        return chunks.containsKey(id) && mayOwnLeases(id) && (openTiers.get(id) & (1 << tier.value())) != 0;
     }
 
     @Nullable
@@ -145,6 +162,9 @@ final class ChunkMap implements ChunkListing.Listener {
         final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
         count(locations.put(id, new Location((int) row.node(), zone(row), (int) row.pool())), -1);
         count(locations.get(id), 1);
+        final int tiers = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
+                | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0);
+        openTiers.put(id, row.stopping() == 0 ? tiers : 0);
         put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
         if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
             changed.add(id);
@@ -158,10 +178,12 @@ final class ChunkMap implements ChunkListing.Listener {
                 chunks.remove(chunk.id());
                 count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
+                openTiers.remove(chunk.id());
                 changed.add(chunk.id());
             }
         }
         isKnown = true;
+        updateListener.run();
     }
 
     @Override
@@ -171,6 +193,7 @@ final class ChunkMap implements ChunkListing.Listener {
             onTopology();
         } else {
             put(new Chunk(known.id(), known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
+            updateListener.run();
         }
     }
 

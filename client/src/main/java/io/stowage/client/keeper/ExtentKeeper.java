@@ -98,7 +98,8 @@ public final class ExtentKeeper implements AutoCloseable {
      *
      * @param id the extent id. If that extent already exists or is being allocated, it is the result.
      * @param kind the space class, size and resiliency.
-     * @return a future that {@link #poll()} completes, so do not block the polling thread on it. It fails with a
+     * @return a future that is already complete if a {@link Context#prefetch prefetched} placement was in stock.
+     *     Otherwise {@link #poll()} completes it, so do not block the polling thread on it. It fails with a
      *     {@link StowageException} if retrying cannot help, or with the table's exception if the extent cannot be
      *     saved.
      */
@@ -113,14 +114,29 @@ public final class ExtentKeeper implements AutoCloseable {
      *
      * @param id the extent id.
      * @param policy the one that {@link ExtentTable#policy} will return for the extent.
-     * @return a future that {@link #poll()} completes.
+     * @return a future that {@link #poll()} completes, unless a prefetched placement was in stock.
      * @throws IllegalArgumentException if the policy names no kind.
      */
     public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy) {
+        return keeper.allocate(id, requireKind(policy), clock.nanoTime());
+    }
+
+    /**
+     * Builds a stock for a policy before its first allocation, for example when a volume is attached. Does nothing
+     * unless {@link Context#prefetch} has enabled prefetching.
+     *
+     * @param policy the policy of the extents to come.
+     * @throws IllegalArgumentException if the policy names no kind.
+     */
+    public void prefetch(final ExtentPolicy policy) {
+        keeper.prefetch(requireKind(policy), clock.nanoTime());
+    }
+
+    private static ExtentPolicy requireKind(final ExtentPolicy policy) {
         if (policy.performance() == null && policy.capacity() == null) {
             throw new IllegalArgumentException("a new extent needs a kind, but the policy names none");
         }
-        return keeper.allocate(id, policy, clock.nanoTime());
+        return policy;
     }
 
     /**
@@ -226,6 +242,11 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.status();
     }
 
+    /** {@return the size of the stock of prefetched placements, and how often it has helped} */
+    public PrefetchStatus prefetchStatus() {
+        return keeper.prefetchStatus();
+    }
+
     /** {@return counts of conversions and local replicas} */
     public PolicyStatus policyStatus() {
         return keeper.policyStatus();
@@ -267,6 +288,28 @@ public final class ExtentKeeper implements AutoCloseable {
          */
         public Context settings(final ExtentSettings values) {
             settings = values;
+            return this;
+        }
+
+        /**
+         * Enables prefetching, which is off by default. The keeper then holds a stock of reserved placements for each
+         * extent kind, attached node and preferred zone in use. {@link ExtentKeeper#allocate} takes from it without a
+         * round trip, even while the server is unreachable.
+         *
+         * <p>A stock covers about 20 seconds of recent demand, with a minimum of 64 extents for an hour after its last
+         * use. It shrinks to nothing as the pool fills. Below feature level 4 there is no stock.
+         *
+         * @param maxExtents the limit for all stocks together; 0 disables prefetching.
+         * @param maxBytes the limit for the nominal size of all their segments; 0 disables prefetching.
+         * @return this context.
+         */
+        public Context prefetch(final int maxExtents, final long maxBytes) {
+            if (maxExtents < 0 || maxBytes < 0) {
+                throw new IllegalArgumentException("the prefetch limits must not be negative, found " + maxExtents
+                        + " extents and " + maxBytes + " bytes");
+            }
+            options.maxPrefetchedExtents = maxExtents;
+            options.maxPrefetchedBytes = maxBytes;
             return this;
         }
 

@@ -32,6 +32,7 @@ final class Keeper implements ExtentListener {
     private final Books books;
     private final ChunkMap chunks;
     private final Calls calls;
+    private final Prefetcher prefetcher;
     private final Allocations allocations;
     private final Leftovers leftovers;
     private final Comparisons comparisons;
@@ -51,7 +52,8 @@ final class Keeper implements ExtentListener {
         chunks = parts.chunks();
         calls = parts.calls();
         leftovers = parts.leftovers();
-        allocations = new Allocations(parts);
+        prefetcher = new Prefetcher(parts);
+        allocations = new Allocations(parts, prefetcher);
         repairs = new Repairs(parts, this::onDoubt);
         comparisons = new Comparisons(parts, repairs);
         tiering = new Tiering(parts, repairs);
@@ -77,7 +79,10 @@ final class Keeper implements ExtentListener {
 
     int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
-        int work = calls.poll() + allocations.poll(protocol, nowNs) + leaseOwners.poll(nowNs);
+        int work = calls.poll()
+                + prefetcher.poll(protocol, nowNs)
+                + allocations.poll(protocol, nowNs)
+                + leaseOwners.poll(nowNs);
         parts.reports().poll(protocol, nowNs);
         if (!chunks.isKnown()) {
             return work;
@@ -138,6 +143,14 @@ final class Keeper implements ExtentListener {
 
     CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long nowNs) {
         return allocations.allocate(id, policy, nowNs);
+    }
+
+    void prefetch(final ExtentPolicy policy, final long nowNs) {
+        prefetcher.warmUp(policy, nowNs);
+    }
+
+    PrefetchStatus prefetchStatus() {
+        return prefetcher.status();
     }
 
     void touch(final long id, final long nowNs) {
@@ -235,11 +248,25 @@ final class Keeper implements ExtentListener {
     @Override
     public void onTopology(final long topologyVersion, final long nodeMapVersion) {
         chunks.onTopology();
+        prefetcher.onTopology(topologyVersion);
+    }
+
+    @Override
+    public void onReservationsLost() {
+        prefetcher.dropAll();
+    }
+
+    @Override
+    public void onPrefetchAllowance(final long correlationId, final long extents) {
+        prefetcher.onAllowance(correlationId, extents);
     }
 
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
+        if (prefetcher.awaits(correlationId)) {
+            return prefetcher.onReserved(correlationId, reply);
+        }
         return conversions.awaits(correlationId)
                 ? conversions.onReserved(correlationId, version, reply)
                 : allocations.onReserved(correlationId, version, reply);
@@ -252,7 +279,9 @@ final class Keeper implements ExtentListener {
             final Reason reason,
             final long expected,
             final long found) {
-        if (conversions.awaits(correlationId)) {
+        if (prefetcher.awaits(correlationId)) {
+            prefetcher.onFailed(correlationId);
+        } else if (conversions.awaits(correlationId)) {
             conversions.onRefused(correlationId, result, reason);
         } else {
             allocations.onRefused(correlationId, result, reason, expected, found);
@@ -261,7 +290,9 @@ final class Keeper implements ExtentListener {
 
     @Override
     public void onUnknown(final long correlationId) {
-        if (conversions.awaits(correlationId)) {
+        if (prefetcher.awaits(correlationId)) {
+            prefetcher.onFailed(correlationId);
+        } else if (conversions.awaits(correlationId)) {
             conversions.onUnknown(correlationId);
         } else {
             allocations.onUnknown(correlationId);
@@ -322,6 +353,7 @@ final class Keeper implements ExtentListener {
     @Override
     public void onReported(final long version, final long rows, final long position) {
         books.onReported(version);
+        prefetcher.onReported(version);
         leftovers.isReported(true);
     }
 
@@ -335,6 +367,7 @@ final class Keeper implements ExtentListener {
         final StowageException why = new StowageException(
                 "stopped permanently: " + ResultText.of(result, reason, expected, found), result, reason);
         allocations.stop(why);
+        prefetcher.dropAll();
         leftovers.isReported(false);
         calls.tell(why);
     }

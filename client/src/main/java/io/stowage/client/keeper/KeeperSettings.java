@@ -13,6 +13,8 @@ final class KeeperSettings {
     long attachmentDelayNs = TimeUnit.MINUTES.toNanos(10);
     int maxCopies = 16;
     int minRedundancy = 1;
+    int maxPrefetchedExtents;
+    long maxPrefetchedBytes;
     boolean balances = true;
     Consumer<Chunk> chunkListener = _ -> {};
     LeaseHintListener leaseHintListener = (_, _) -> {};

@@ -126,6 +126,7 @@ final class EmConnector {
         if (state == ExtentState.READY) {
             state = ExtentState.CONNECT;
             deltas.diverge();
+            listener.onReservationsLost();
             raiseBeforeNext = true;
             report.want();
         }
@@ -185,6 +186,9 @@ final class EmConnector {
         raiseBeforeNext |= lastReportedVersion < report.acceptedVersion();
         delayNs = settings.retryDelayNs();
         if (ledger.isStarted()) {
+            if (reply.reportWanted() == BooleanType.TRUE || lastReportedVersion < report.acceptedVersion()) {
+                listener.onReservationsLost();
+            }
             becomeReady(lastReportedVersion);
         } else {
             state = ExtentState.QUERY_VERSIONS;

@@ -187,6 +187,54 @@ public final class ExtentLedger {
         change(version, chunk, spaceClass, 0, 0, destinations, destinations * segmentBytes);
     }
 
+    /** A segment that a request reserved goes into stock. */
+    void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
+        requireKey(chunk, spaceClass);
+        changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, segmentBytes);
+        changeCount++;
+    }
+
+    /**
+     * The tables took a segment from stock. It belongs to the current {@link #version} from now on. This needs no session: the server counts the segment as
+     * prefetched until a report shows it as stored.
+     *
+     * @param chunk        id.
+     * @param spaceClass   number of {@link SpaceClass}.
+     * @param segmentBytes nominal bytes.
+     * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
+     */
+    public void usePrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
+        dropPrefetched(chunk, spaceClass, segmentBytes);
+        add(version(), chunk, spaceClass, 1, segmentBytes);
+    }
+
+    /**
+     * A segment leaves the stock unused. The next report releases its space.
+     *
+     * @param chunk        id.
+     * @param spaceClass   number of {@link SpaceClass}.
+     * @param segmentBytes nominal bytes.
+     * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
+     */
+    public void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
+        final long key = SpaceRows.key(chunk, spaceClass);
+        sumOf(chunk, spaceClass).requirePrefetched(key, version(), segmentBytes);
+        // Never in the base or an older version: a report that lacks the stored segment must still have it in stock.
+        changesOf(version()).changePrefetched(key, -1, -segmentBytes);
+        changeCount++;
+    }
+
+    /**
+     * Nominal bytes of the segments in stock now, all versions together.
+     *
+     * @param chunk      id.
+     * @param spaceClass number of {@link SpaceClass}.
+     * @return bytes.
+     */
+    public long prefetchedBytes(final int chunk, final int spaceClass) {
+        return sumOf(chunk, spaceClass).prefetchedBytes();
+    }
+
     /**
      * What a version gave, or what the base holds of it, changes. A change that goes to the base goes to the late changes
      * while the base is frozen.
@@ -259,14 +307,18 @@ public final class ExtentLedger {
             final long rxSegments,
             final long rxBytes) {
         requireKey(chunk, spaceClass);
+        changesOf(version).change(SpaceRows.key(chunk, spaceClass), segments, bytes, rxSegments, rxBytes);
+        changeCount++;
+    }
+
+    private SpaceRows changesOf(final long version) {
         final int index = indexOf(version);
         if (index < 0) {
             throw new IllegalStateException("space version " + version
                     + " is not open: a report covers the versions below " + baseVersion + " and the current one is "
                     + version() + "; use the version of a request that has not ended");
         }
-        changes[index].change(SpaceRows.key(chunk, spaceClass), segments, bytes, rxSegments, rxBytes);
-        changeCount++;
+        return changes[index];
     }
 
     /**
@@ -366,7 +418,9 @@ public final class ExtentLedger {
     private static void forEachRow(final SpaceRows rows, final RowConsumer consumer) {
         for (int slot = 0; slot < rows.capacity(); slot++) {
             final long key = rows.keyAt(slot);
-            if (key != 0 && !rows.isZeroAt(slot)) {
+            if (key != 0
+                    && (rows.segmentsAt(slot) | rows.bytesAt(slot) | rows.rxSegmentsAt(slot) | rows.rxBytesAt(slot))
+                            != 0) {
                 consumer.accept(
                         SpaceRows.chunk(key),
                         SpaceRows.spaceClass(key),

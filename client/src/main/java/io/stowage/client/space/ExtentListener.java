@@ -137,6 +137,17 @@ public interface ExtentListener {
     default void onLeaseOwners(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {}
 
     /**
+     * Answers {@link ExtentProtocol#queryPrefetch}.
+     *
+     * @param correlationId of the query.
+     * @param extents       refill the stock up to this many, and release what exceeds it by half.
+     */
+    default void onPrefetchAllowance(final long correlationId, final long extents) {}
+
+    /** The server may no longer know what it has granted: its state was lost or restored, or this extent manager was removed. Drop all prefetched placements. */
+    default void onReservationsLost() {}
+
+    /**
      * A chunk should own leases no longer, or may again: it became silent, isolated or ailing, or is well.
      *
      * @param chunk  id.

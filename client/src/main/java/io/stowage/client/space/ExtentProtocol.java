@@ -568,6 +568,27 @@ public final class ExtentProtocol {
     }
 
     /**
+     * Asks how many placements of one kind may be held in {@link ReserveAction#PREFETCH stock}; {@link ExtentListener#onPrefetchAllowance} gets the answer.
+     * Ask every second while you hold any.
+     *
+     * @param pool         id; 0: the default pool.
+     * @param spaceClass   number of {@link SpaceClass}.
+     * @param segmentBytes nominal bytes of each segment.
+     * @param segments     of an extent.
+     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#NOT_READY} until the {@link #chunkListing} has shown a server at feature
+     *     level 4.
+     */
+    public long queryPrefetch(final int pool, final int spaceClass, final long segmentBytes, final int segments) {
+        final FrameSink out = sink;
+        if (out == null || connector.state() != ExtentState.READY) {
+            return connector.codeWhileNotReady();
+        }
+        return spread.listing().safetyVersion() == 0
+                ? OfferCode.NOT_READY
+                : queries.prefetch(out, pool, spaceClass, segmentBytes, segments);
+    }
+
+    /**
      * Asks for a page of chunks; {@link ExtentListener#onEvent} gets the {@code ChunksReply}. Whoever gets no answer asks again.
      *
      * @param after id behind which the page begins; 0: the first.

@@ -42,6 +42,10 @@ final class GrantedSpace {
                 while (chunks.hasNext()) {
                     ledger.add(version, (int) chunks.next().chunk(), spaceClass, 1, segmentBytes);
                 }
+            } else if (action == ReserveAction.PREFETCH) {
+                while (chunks.hasNext()) {
+                    ledger.addPrefetched(version, (int) chunks.next().chunk(), spaceClass, segmentBytes);
+                }
             } else if (chunks.count() > 0) {
                 final int[] ids = frees.idsFor(chunks.count());
                 int count = 0;

@@ -7,6 +7,7 @@ import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.PoolsQueryEncoder;
+import io.stowage.codecs.PrefetchQueryEncoder;
 import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ final class Queries {
     private final LeaseOwnerQueryEncoder query = new LeaseOwnerQueryEncoder();
     private final ChunksQueryEncoder chunksQuery = new ChunksQueryEncoder();
     private final PoolsQueryEncoder poolsQuery = new PoolsQueryEncoder();
+    private final PrefetchQueryEncoder prefetchQuery = new PrefetchQueryEncoder();
 
     Queries(final CommandIdentity identity) {
         this.identity = identity;
@@ -53,6 +55,20 @@ final class Queries {
         Blank.message(poolsQuery, buffer, messageHeader);
         identity.writeTo(poolsQuery.header(), correlationId);
         return send(out, poolsQuery.after(after).encodedLength(), correlationId);
+    }
+
+    long prefetch(
+            final FrameSink out, final int pool, final int spaceClass, final long segmentBytes, final int segments) {
+        final long correlationId = identity.nextCorrelationId();
+        Blank.message(prefetchQuery, buffer, messageHeader)
+                .segmentBytes(segmentBytes)
+                .pool(pool)
+                .segments((short) segments)
+                .tier(SpaceClass.tier(spaceClass))
+                .provision(SpaceClass.provision(spaceClass))
+                .priority(SpaceClass.priority(spaceClass));
+        identity.writeTo(prefetchQuery.header(), correlationId);
+        return send(out, prefetchQuery.encodedLength(), correlationId);
     }
 
     private long send(final FrameSink out, final int encodedLength, final long correlationId) {

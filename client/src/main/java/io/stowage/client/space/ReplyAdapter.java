@@ -13,6 +13,7 @@ import io.stowage.codecs.LeaseOwnerHintDecoder;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.ModeChangedDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
+import io.stowage.codecs.PrefetchReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReportSpaceReplyDecoder;
@@ -57,6 +58,7 @@ final class ReplyAdapter {
     private final ChunkStateChangedDecoder chunkChanged = new ChunkStateChangedDecoder();
     private final SafetyChangedDecoder safetyChanged = new SafetyChangedDecoder();
     private final PoolsReplyDecoder pools = new PoolsReplyDecoder();
+    private final PrefetchReplyDecoder prefetch = new PrefetchReplyDecoder();
     private long unmatched;
 
     ReplyAdapter(
@@ -137,6 +139,10 @@ final class ReplyAdapter {
             case LeaseOwnerReplyDecoder.TEMPLATE_ID:
                 leaseOwners.wrapAndApplyHeader(frame, offset, reader.header());
                 listener.onLeaseOwners(leaseOwners.header().correlationId(), leaseOwners.ranked());
+                return true;
+            case PrefetchReplyDecoder.TEMPLATE_ID:
+                prefetch.wrapAndApplyHeader(frame, offset, reader.header());
+                listener.onPrefetchAllowance(prefetch.header().correlationId(), prefetch.extents());
                 return true;
             default:
                 onEvent(frame, offset, length);

@@ -15,5 +15,11 @@ public enum ReserveAction {
     DEFER,
 
     /** Not now: the same reply comes again with a later poll, and nothing behind it comes before. */
-    RETRY
+    RETRY,
+
+    /**
+     * All locations granted are kept in stock for future extents: the ledger takes them as prefetched, until {@link ExtentLedger#usePrefetched} or
+     * {@link ExtentLedger#dropPrefetched}. Only for allocations, and only from feature level 4 on; see {@link ExtentProtocol#queryPrefetch}.
+     */
+    PREFETCH
 }

@@ -9,6 +9,7 @@ import io.stowage.codecs.ReportSpaceEndEncoder;
 import io.stowage.codecs.ReportSpaceRowsEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -226,6 +227,12 @@ final class SpaceReport {
                         base.rxSegmentsAt(slot),
                         base.rxBytesAt(slot));
                 rows.localBytes(listener.localBytes(SpaceRows.chunk(key), SpaceRows.spaceClass(key)));
+                rows.prefetched(base.prefetchedSegmentsAt(slot), base.prefetchedBytesAt(slot));
+                sum += ReportChecksum.ofPrefetched(
+                        SpaceRows.chunk(key),
+                        SpaceRows.spaceClass(key),
+                        base.prefetchedSegmentsAt(slot),
+                        base.prefetchedBytesAt(slot));
                 count++;
             }
             slot++;

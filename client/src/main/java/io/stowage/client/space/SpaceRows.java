@@ -3,6 +3,8 @@ package io.stowage.client.space;
 import static io.stowage.client.space.SpaceRowsLayout.BYTES_OFFSET;
 import static io.stowage.client.space.SpaceRowsLayout.KEY_OFFSET;
 import static io.stowage.client.space.SpaceRowsLayout.LENGTH;
+import static io.stowage.client.space.SpaceRowsLayout.PREFETCHED_BYTES_OFFSET;
+import static io.stowage.client.space.SpaceRowsLayout.PREFETCHED_SEGMENTS_OFFSET;
 import static io.stowage.client.space.SpaceRowsLayout.RX_BYTES_OFFSET;
 import static io.stowage.client.space.SpaceRowsLayout.RX_SEGMENTS_OFFSET;
 import static io.stowage.client.space.SpaceRowsLayout.SEGMENTS_OFFSET;
@@ -53,18 +55,25 @@ final class SpaceRows {
         add(offset + RX_BYTES_OFFSET, rxBytes);
     }
 
+    void changePrefetched(final long key, final long segments, final long bytes) {
+        final int offset = offsetForChange(key);
+        add(offset + PREFETCHED_SEGMENTS_OFFSET, segments);
+        add(offset + PREFETCHED_BYTES_OFFSET, bytes);
+    }
+
     /** Adds every row of another table to this one. */
     void addAll(final SpaceRows other) {
         for (int slot = 0; slot < other.capacity; slot++) {
-            final long key = other.keyAt(slot);
-            if (key != 0) {
-                change(
-                        key,
-                        other.segmentsAt(slot),
-                        other.bytesAt(slot),
-                        other.rxSegmentsAt(slot),
-                        other.rxBytesAt(slot));
+            if (other.keyAt(slot) != 0) {
+                addRow(other.rows, slot * LENGTH);
             }
+        }
+    }
+
+    private void addRow(final UnsafeBuffer source, final int from) {
+        final int offset = offsetForChange(source.getLong(from + KEY_OFFSET));
+        for (int field = SEGMENTS_OFFSET; field < LENGTH; field += Long.BYTES) {
+            add(offset + field, source.getLong(from + field));
         }
     }
 
@@ -110,8 +119,24 @@ final class SpaceRows {
         return rows.getLong(slot * LENGTH + RX_BYTES_OFFSET);
     }
 
+    long prefetchedSegmentsAt(final int slot) {
+        return rows.getLong(slot * LENGTH + PREFETCHED_SEGMENTS_OFFSET);
+    }
+
+    long prefetchedBytesAt(final int slot) {
+        return rows.getLong(slot * LENGTH + PREFETCHED_BYTES_OFFSET);
+    }
+
     boolean isZeroAt(final int slot) {
-        return (segmentsAt(slot) | bytesAt(slot) | rxSegmentsAt(slot) | rxBytesAt(slot)) == 0;
+        return isZero(rows, slot * LENGTH);
+    }
+
+    private static boolean isZero(final UnsafeBuffer source, final int from) {
+        long any = 0;
+        for (int field = SEGMENTS_OFFSET; field < LENGTH; field += Long.BYTES) {
+            any |= source.getLong(from + field);
+        }
+        return any == 0;
     }
 
     void clear() {
@@ -154,14 +179,8 @@ final class SpaceRows {
         rows = allocate(capacity);
         used = 0;
         for (int slot = 0; slot < oldCapacity; slot++) {
-            final int from = slot * LENGTH;
-            final long key = old.getLong(from + KEY_OFFSET);
-            final long segments = old.getLong(from + SEGMENTS_OFFSET);
-            final long bytes = old.getLong(from + BYTES_OFFSET);
-            final long rxSegments = old.getLong(from + RX_SEGMENTS_OFFSET);
-            final long rxBytes = old.getLong(from + RX_BYTES_OFFSET);
-            if (key != 0 && (segments | bytes | rxSegments | rxBytes) != 0) {
-                change(key, segments, bytes, rxSegments, rxBytes);
+            if (!isZero(old, slot * LENGTH)) {
+                addRow(old, slot * LENGTH);
             }
         }
     }

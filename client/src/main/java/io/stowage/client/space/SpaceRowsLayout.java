@@ -22,6 +22,12 @@ package io.stowage.client.space;
  *  |                     Nominal bytes of them                     |
  *  |                                                               |
  *  +---------------------------------------------------------------+
+ *  |                      Prefetched segments                      |
+ *  |                                                               |
+ *  +---------------------------------------------------------------+
+ *  |                     Nominal bytes of them                     |
+ *  |                                                               |
+ *  +---------------------------------------------------------------+
  * </pre>
  */
 final class SpaceRowsLayout {
@@ -30,7 +36,9 @@ final class SpaceRowsLayout {
     static final int BYTES_OFFSET = SEGMENTS_OFFSET + Long.BYTES;
     static final int RX_SEGMENTS_OFFSET = BYTES_OFFSET + Long.BYTES;
     static final int RX_BYTES_OFFSET = RX_SEGMENTS_OFFSET + Long.BYTES;
-    static final int LENGTH = RX_BYTES_OFFSET + Long.BYTES;
+    static final int PREFETCHED_SEGMENTS_OFFSET = RX_BYTES_OFFSET + Long.BYTES;
+    static final int PREFETCHED_BYTES_OFFSET = PREFETCHED_SEGMENTS_OFFSET + Long.BYTES;
+    static final int LENGTH = PREFETCHED_BYTES_OFFSET + Long.BYTES;
 
     private SpaceRowsLayout() {}
 }

@@ -34,6 +34,11 @@ public final class ReportChecksum {
         return fold(word, rxBytes);
     }
 
+    /** The word that the prefetched segments of a row add to the checksum; 0 if it has none. */
+    public static long ofPrefetched(final int chunk, final int spaceClass, final long segments, final long bytes) {
+        return segments == 0 ? 0 : ofRow(chunk, spaceClass, 0, 0, -segments, -bytes);
+    }
+
     private static long fold(final long word, final long field) {
         long mixed = word ^ field;
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -84,6 +84,22 @@ public final class SpaceRowsWriter {
                         ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Sets the prefetched segments of the last row, which must be that of a report. They need {@link ReportChecksum#ofPrefetched}. */
+    public void prefetched(final long segments, final long bytes) {
+        if (rowLength == RowsEncoder.sbeBlockLength()) {
+            throw new IllegalStateException("a delta has no prefetched segments");
+        }
+        final MutableDirectBuffer buffer = encoder.buffer();
+        buffer.putLong(
+                rowOffset + ReportSpaceRowsEncoder.RowsEncoder.prefetchedBytesEncodingOffset(),
+                bytes,
+                ByteOrder.LITTLE_ENDIAN);
+        buffer.putInt(
+                rowOffset + ReportSpaceRowsEncoder.RowsEncoder.prefetchedSegmentsEncodingOffset(),
+                (int) segments,
+                ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */
     public int rowOffset() {
         return rowOffset;

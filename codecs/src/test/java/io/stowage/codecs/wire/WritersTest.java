@@ -194,7 +194,8 @@ class WritersTest {
         final int length = writer.encodedLength();
         final ReportSpaceRowsDecoder rows = new ReportSpaceRowsDecoder().wrapAndApplyHeader(buffer, 0, header);
         assertThat(rows.sbeDecodedLength()).isEqualTo(length);
-        final String report = fields(rows.toString()).replace("|localBytes=0", "");
+        final String report =
+                fields(rows.toString()).replace("|localBytes=0|prefetchedBytes=0|prefetchedSegments=0", "");
         writer.localBytes(2);
         assertThat(rows.wrapAndApplyHeader(buffer, 0, header).rows().next().localBytes())
                 .isEqualTo(2);

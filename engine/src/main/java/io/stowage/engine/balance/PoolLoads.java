@@ -6,9 +6,10 @@ import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Term;
 import java.util.Arrays;
 
-/** Size and allocation of each tier of each pool, in bytes. Lost and leaving chunks are left out, because their free space takes no data. Reusable. */
+/** Size and allocation of each tier of each pool, in bytes. Lost and leaving chunks are left out, because their free space takes no data, and so are prefetched placements. Reusable. */
 public final class PoolLoads {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
@@ -50,9 +51,10 @@ public final class PoolLoads {
         }
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             capacity[pool * SpaceClass.TIERS + tier] += space.capacity(chunk, tier);
-            allocated[pool * SpaceClass.TIERS + tier] += space.allocated(chunk, tier);
+            allocated[pool * SpaceClass.TIERS + tier] += space.withoutPrefetched(chunk, tier);
         }
-        pinned[pool] += space.allocated(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED);
+        pinned[pool] += space.allocated(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED)
+                - space.term(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED, Term.PREFETCHED);
     }
 
     public long capacity(final int pool, final int tier) {

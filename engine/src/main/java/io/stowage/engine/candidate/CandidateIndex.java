@@ -29,6 +29,7 @@ public final class CandidateIndex {
     private final RebuildHeadroom headroom;
     private final FormerLimit former;
     private final PoolFill fill;
+    private final PrefetchAllowance prefetch;
     private final CandidateViews views;
     private final RoomIndex allRooms;
     private final FreeSlots slots;
@@ -50,6 +51,7 @@ public final class CandidateIndex {
         allRooms = new RoomIndex(tables.memory, order, eligibility, chunks.capacity());
         slots = new FreeSlots(tables, eligibility);
         emptiest = new EmptiestChunks(tables, order, eligibility, slots);
+        prefetch = new PrefetchAllowance(tables, this, order);
     }
 
     /** The topology or the configuration changed, or the tables were loaded: all is made anew before the next decision. */
@@ -262,6 +264,10 @@ public final class CandidateIndex {
     /** {@return what the pools have and hold, as of the last {@link #prepare} and what changed since} */
     public PoolFill fill() {
         return fill;
+    }
+
+    public PrefetchAllowance prefetch() {
+        return prefetch;
     }
 
     /** {@return the limit of new data} */

@@ -151,7 +151,8 @@ public final class ChunkCommands {
         if (chunk == RowTable.NONE) {
             return;
         }
-        if (chunks.segments(chunk) > 0 || chunks.spaceRows(chunk) > 0) {
+        // A row without segments holds prefetched placements, which count as reserved.
+        if (chunks.segments(chunk) > 0) {
             replies.send(command, ResultCode.CONFLICT, Reason.SEGMENTS_LEFT, 0, chunks.segments(chunk));
             return;
         }

@@ -196,6 +196,8 @@ final class ChunkQueries {
                 .thinPendingPrioritized(space.term(chunk, tier, prioritized, Term.THIN_PENDING))
                 .thinRxPrioritized(space.term(chunk, tier, prioritized, Term.THIN_RX))
                 .thinNominalPrioritized(space.term(chunk, tier, prioritized, Term.THIN_NOMINAL))
+                .prefetched(space.term(chunk, tier, Term.PREFETCHED))
+                .prefetchedPrioritized(space.term(chunk, tier, prioritized, Term.PREFETCHED))
                 .chunk(chunks.id(chunk))
                 .segments(chunks.segments(chunk, tier))
                 .tier(tier == SpaceClass.CAPACITY ? Tier.CAPACITY : Tier.PERFORMANCE);

@@ -158,8 +158,9 @@ final class DrainQueries {
                 headroom.measure(chunks.pool(chunk), tier, leaves);
                 judge(query.timestampMs());
                 bytes += loads.reported(chunk, tier);
-                pendingBytes +=
-                        space.term(chunk, tier, Term.THICK_PENDING) + space.term(chunk, tier, Term.THIN_PENDING);
+                pendingBytes += space.term(chunk, tier, Term.THICK_PENDING)
+                        + space.term(chunk, tier, Term.THIN_PENDING)
+                        + space.term(chunk, tier, Term.PREFETCHED);
                 freeBytes += headroom.roomBytes();
                 isFeasible &= isFeasible(space.allocated(chunk, tier) + loads.reported(chunk, tier));
             }

@@ -115,6 +115,8 @@ final class ExtentManagerQueries {
                 leaving.encode(rows, em);
                 encodeMoves(rows, em, query.timestampMs());
                 rows.spreadReport(spreadReports.state(em, query.timestampMs()))
+                        .prefetchedBytes(spaceRows.prefetchedBytesOf(em))
+                        .prefetchedSegments(spaceRows.prefetchedSegmentsOf(em))
                         .spreadReportAgeMs(spreadReports.ageMs(em, query.timestampMs()));
                 left--;
             }
@@ -198,6 +200,10 @@ final class ExtentManagerQueries {
 
     private long reservedBytesOn(final int em, final int chunk) {
         long sum = 0;
+        for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
+            final int row = spaceRows.find(em, chunk, spaceClass);
+            sum += row == RowTable.NONE ? 0 : spaceRows.prefetchedBytes(row);
+        }
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             for (int spaceClass = 0; ems.version(em, slot) != 0 && spaceClass < SpaceClass.COUNT; spaceClass++) {
                 final int row = reservations.find(em, slot, chunk, spaceClass);

@@ -81,7 +81,7 @@ final class LeavingSegments {
         } else {
             onRemoving += rows.segments(row);
         }
-        reserved += rows.rxSegments(row);
+        reserved += (long) rows.rxSegments(row) + rows.prefetchedSegments(row);
     }
 
     private void countReserved(final int em) {

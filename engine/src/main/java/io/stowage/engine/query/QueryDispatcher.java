@@ -12,6 +12,7 @@ import io.stowage.codecs.LicenceQueryDecoder;
 import io.stowage.codecs.MemberListQueryDecoder;
 import io.stowage.codecs.NodesQueryDecoder;
 import io.stowage.codecs.PoolsQueryDecoder;
+import io.stowage.codecs.PrefetchQueryDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RebalanceQueryDecoder;
 import io.stowage.codecs.RemovalQueryDecoder;
@@ -55,6 +56,7 @@ public final class QueryDispatcher {
     private final LeaseOwnerQueries leaseOwnerQueries;
     private final MemberListQueries memberListQueries;
     private final TroubleQueries troubleQueries;
+    private final PrefetchQueries prefetchQueries;
 
     public QueryDispatcher(final Tables tables, final Replies replies, final CandidateIndex candidates) {
         cluster = tables.cluster;
@@ -74,6 +76,7 @@ public final class QueryDispatcher {
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
         troubleQueries = new TroubleQueries(tables, replies);
+        prefetchQueries = new PrefetchQueries(tables, replies, candidates.prefetch());
     }
 
     /**
@@ -139,6 +142,7 @@ public final class QueryDispatcher {
         switch (cluster.level() >= RulesLevel.V0_4 ? templateId : 0) {
             case SpreadQueryDecoder.TEMPLATE_ID -> spreadQueries.spread(query);
             case StopLockQueryDecoder.TEMPLATE_ID -> stopLockQueries.stopLock(query);
+            case PrefetchQueryDecoder.TEMPLATE_ID -> prefetchQueries.prefetch(query);
             default -> replies.send(query, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
         }
     }

@@ -60,6 +60,7 @@ public final class AllocationItem extends ReservationItem {
     private boolean isElevated;
 
     private int localNode;
+    private long nowMs;
     private NewDataLimit limit;
 
     public AllocationItem(
@@ -94,6 +95,7 @@ public final class AllocationItem extends ReservationItem {
      */
     void begin(final int reporter, final long timestampMs) {
         refusal.begin(reporter, timestampMs);
+        nowMs = timestampMs;
     }
 
     void decode(final ReserveForAllocationDecoder.ItemsDecoder item, final int segmentsLeft, final long timestampMs) {
@@ -260,6 +262,9 @@ public final class AllocationItem extends ReservationItem {
     private void findReason(final int wantedExtents) {
         if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
             outlook = refusal.of(request, wantedExtents);
+            if (outlook == Reason.SPACE_UNSETTLED) {
+                candidates.prefetch().recall(request.pool(), SpaceClass.tier(spaceClass), nowMs);
+            }
             if (Refusals.passes(outlook) && cluster.level() >= RulesLevel.V0_3) {
                 reason(outlook);
             }

@@ -112,6 +112,11 @@ public final class ReportCommands {
         final long rxSegments = row.rxSegments();
         final int spaceClass = SpaceClass.of(row.tierRaw(), row.provisionRaw(), row.priorityRaw());
         final int chunk = chunks.findById(chunkId);
+        // An older member ignores them, so the checksum refuses such a report on all members alike.
+        final boolean hasStock = cluster.level() >= RulesLevel.V0_4
+                && row.prefetchedSegments() != ReportSpaceRowsDecoder.RowsDecoder.prefetchedSegmentsNullValue();
+        final long prefetchedSegments = hasStock ? row.prefetchedSegments() : 0;
+        final long prefetchedBytes = hasStock ? row.prefetchedBytes() : 0;
         if (row.tierRaw() > 1 || row.provisionRaw() > 1 || row.priorityRaw() > 1) {
             open.fault(em, Reason.BAD_ENUM.value(), 0, spaceClass);
         } else if (chunk == RowTable.NONE) {
@@ -122,14 +127,22 @@ public final class ReportCommands {
             open.fault(em, Reason.BAD_SIZE.value(), MAX_SEGMENTS_PER_ROW, segments);
         } else if (segments == 0 != (bytes == 0) || rxSegments == 0 != (rxBytes == 0)) {
             open.fault(em, Reason.BAD_SIZE.value(), segments, bytes);
+        } else if (isBeyond(prefetchedBytes, Limits.MAX_BYTES)
+                || prefetchedSegments > MAX_SEGMENTS_PER_ROW
+                || prefetchedSegments == 0 != (prefetchedBytes == 0)) {
+            open.fault(em, Reason.BAD_SIZE.value(), prefetchedSegments, prefetchedBytes);
         } else if (staged.contains(em, chunk, spaceClass)) {
             open.fault(em, Reason.DUPLICATE_ROW.value(), 0, chunkId);
         } else if (hasRoom(command, em)) {
             final int stagedRow =
                     staged.add(open, em, chunk, spaceClass, bytes, rxBytes, (int) segments, (int) rxSegments);
             staged.localBytes(stagedRow, localBytes(row));
+            staged.prefetched(stagedRow, prefetchedBytes, (int) prefetchedSegments);
         }
-        open.addRow(em, ReportChecksum.ofRow(chunkId, spaceClass, segments, bytes, rxSegments, rxBytes));
+        open.addRow(
+                em,
+                ReportChecksum.ofRow(chunkId, spaceClass, segments, bytes, rxSegments, rxBytes)
+                        + ReportChecksum.ofPrefetched(chunkId, spaceClass, prefetchedSegments, prefetchedBytes));
     }
 
     /** They are counted apart from the ledger, and may be ahead of it. */

@@ -145,8 +145,11 @@ public final class Reports implements Reservations.Dropped {
         for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
             if (!SpaceClass.isThin(rows.spaceClass(row))) {
                 final int now = rows.staged(row);
-                final long left = now == RowTable.NONE ? 0 : staged.bytes(now) + staged.rxBytes(now);
-                thickGone.add(rows.chunk(row), rows.spaceClass(row), rows.bytes(row) + rows.rxBytes(row) - left);
+                final long left = now == RowTable.NONE
+                        ? 0
+                        : staged.bytes(now) + staged.rxBytes(now) + staged.prefetchedBytes(now);
+                final long before = rows.bytes(row) + rows.rxBytes(row) + rows.prefetchedBytes(row);
+                thickGone.add(rows.chunk(row), rows.spaceClass(row), before - left);
             }
         }
     }
@@ -171,6 +174,8 @@ public final class Reports implements Reservations.Dropped {
         final int segments = stays ? staged.segments(stagedRow) : 0;
         final int rxSegments = stays ? staged.rxSegments(stagedRow) : 0;
         final long rxEnded = Math.max(0, rows.rxBytes(row) + rows.droppedRx(row) - rxBytes);
+        final long prefetched = stays ? staged.prefetchedBytes(stagedRow) : 0;
+        final long prefetchedGrowth = prefetched - rows.prefetchedBytes(row);
         if (!rows.isInForce(row)) {
             chunks.addSpaceRows(rows.chunk(row), 1);
         }
@@ -183,7 +188,9 @@ public final class Reports implements Reservations.Dropped {
                 rows.spaceClass(row),
                 bytes - rows.bytes(row),
                 rxBytes - rows.rxBytes(row),
-                rows.dropped(row) + rxEnded);
+                Math.max(0, rows.dropped(row) - prefetchedGrowth) + rxEnded);
+        settlement.prefetched(rows.chunk(row), rows.spaceClass(row), prefetchedGrowth);
+        rows.prefetched(row, prefetched, stays ? staged.prefetchedSegments(stagedRow) : 0);
         rows.inForce(row, bytes, rxBytes, segments, rxSegments);
         rows.localBytes(row, stays ? staged.localBytes(stagedRow) : 0);
         rows.clearDropped(row);
@@ -213,10 +220,12 @@ public final class Reports implements Reservations.Dropped {
         final long[] segments = new long[Math.max(1, chunks.highWater()) * SpaceClass.TIERS];
         final int[] spaceRows = new int[segments.length / SpaceClass.TIERS];
         final long[] nominal = new long[spaceRows.length * SpaceClass.COUNT];
+        final long[] prefetched = new long[segments.length];
         int found = 0;
         for (int em = 0; em < ems.highWater(); em++) {
             int inForce = 0;
             long bytes = 0;
+            long prefetchedBytes = 0;
             for (int row = ems.isUsed(em) ? ems.firstSpaceRow(em) : RowTable.NONE;
                     row != RowTable.NONE;
                     row = rows.next(row)) {
@@ -225,6 +234,9 @@ public final class Reports implements Reservations.Dropped {
                         (long) rows.segments(row) + rows.rxSegments(row);
                 spaceRows[chunk]++;
                 nominal[chunk * SpaceClass.COUNT + rows.spaceClass(row)] += rows.bytes(row);
+                prefetched[chunk * SpaceClass.TIERS + SpaceClass.tier(rows.spaceClass(row))] +=
+                        rows.prefetchedBytes(row);
+                prefetchedBytes += rows.prefetchedBytes(row);
                 inForce++;
                 found++;
                 bytes += rows.bytes(row) + rows.rxBytes(row);
@@ -234,6 +246,7 @@ public final class Reports implements Reservations.Dropped {
             if (ems.isUsed(em)) {
                 Invariant.checkEquals(inForce, ems.spaceRows(em), "rows of an extent manager", em);
                 Invariant.checkEquals(bytes, ems.reportedBytes(em), "reported bytes of an extent manager", em);
+                Invariant.checkEquals(prefetchedBytes, rows.prefetchedBytesOf(em), "stock of an extent manager", em);
             }
         }
         Invariant.checkEquals(found, rows.count(), "space rows are all in a list", 0);
@@ -244,6 +257,11 @@ public final class Reports implements Reservations.Dropped {
                             segments[chunk * SpaceClass.TIERS + tier],
                             chunks.segments(chunk, tier),
                             "segments of a chunk",
+                            chunk);
+                    Invariant.checkEquals(
+                            prefetched[chunk * SpaceClass.TIERS + tier],
+                            space.term(chunk, tier, Term.PREFETCHED),
+                            "prefetched bytes of a chunk",
                             chunk);
                 }
                 Invariant.checkEquals(spaceRows[chunk], chunks.spaceRows(chunk), "space rows of a chunk", chunk);

@@ -12,6 +12,7 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Limits;
 import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.PrefetchAllowance;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.placement.MoveChoice;
@@ -63,6 +64,7 @@ public final class RepositionItem extends ReservationItem {
     private final MoveAccounting moves;
     private final MoveChoice moveChoice;
     private final LocalChunks localChunks;
+    private final PrefetchAllowance prefetch;
     private final int[] sources = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private int sourceCount;
@@ -123,6 +125,7 @@ public final class RepositionItem extends ReservationItem {
         this.slots = slots;
         this.moves = moves;
         moveChoice = new MoveChoice(tables, candidates, placement, this::isFree);
+        prefetch = candidates.prefetch();
         localChunks = new LocalChunks(tables, candidates);
     }
 
@@ -389,6 +392,9 @@ public final class RepositionItem extends ReservationItem {
                 awaitDestination(em);
             } else {
                 refuseForChunks();
+                if (purpose == null || purpose == MovePurpose.EVACUATION) {
+                    prefetch.recallIfBlocking(request.pool(), spaceClass, segmentBytes, timestampMs);
+                }
                 if (replace != RowTable.NONE) {
                     moves.unplaced(replace, SpaceClass.tier(spaceClass), segmentBytes);
                 }

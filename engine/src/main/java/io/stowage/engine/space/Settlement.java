@@ -17,6 +17,8 @@ import io.stowage.engine.state.Term;
  *          rxEnded  = max(0, oldRx + droppedRx - newRx)
  *          madeThin = min(new, thick bytes that are gone), in a report; a delta tells it by itself
  *          thinNominal += new - old            thinRx  += newRx - oldRx
+ *  both:   prefetched += newPrefetched - oldPrefetched, and
+ *          dropped  = max(0, reservations + oldPrefetched - newPrefetched): what is still in stock has not become live
  * </pre>
  *
  * The maximum covers segments that grew without a reservation known here (a provision change, or a state that was started
@@ -35,6 +37,10 @@ public final class Settlement {
         this.moves = moves;
         this.space = space;
         this.accounting = accounting;
+    }
+
+    void prefetched(final int chunk, final int spaceClass, final long growth) {
+        accounting.addToClass(chunk, spaceClass, Term.PREFETCHED, Term.PREFETCHED, growth);
     }
 
     /**

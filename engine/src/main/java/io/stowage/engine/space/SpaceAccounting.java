@@ -190,7 +190,7 @@ public final class SpaceAccounting {
     /**
      * Bytes that are reserved on a chunk on which no report counts a segment.
      *
-     * @return what is pending, and the rx, which can only be pending there.
+     * @return what is pending or prefetched, and the rx, which can only be pending there.
      */
     public long reserved(final int chunk) {
         long bytes = 0;
@@ -198,7 +198,8 @@ public final class SpaceAccounting {
             bytes += space.term(chunk, tier, Term.THICK_PENDING)
                     + space.term(chunk, tier, Term.THICK_RX)
                     + space.term(chunk, tier, Term.THIN_PENDING)
-                    + space.term(chunk, tier, Term.THIN_RX);
+                    + space.term(chunk, tier, Term.THIN_RX)
+                    + space.term(chunk, tier, Term.PREFETCHED);
         }
         return bytes;
     }
@@ -239,7 +240,7 @@ public final class SpaceAccounting {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
                 capacity[tier] += space.capacity(chunk, tier);
                 for (int priority = 0; priority < SpaceClass.PRIORITIES; priority++) {
-                    long sum = 0;
+                    long sum = space.term(chunk, tier, priority, Term.PREFETCHED);
                     for (int term = 0; term < Term.THIN_NOMINAL; term++) {
                         sum += space.term(chunk, tier, priority, term);
                     }

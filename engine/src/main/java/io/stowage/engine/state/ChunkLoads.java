@@ -27,7 +27,8 @@ public final class ChunkLoads {
 
     /** By other weights, bytes. */
     public long of(final int chunk, final int tier, final long sparsePpm, final long thinSparsePpm) {
-        final long held = space.allocated(chunk, tier) - ConfigTable.share(unmeasured(chunk, tier), thinSparsePpm);
+        final long held =
+                space.withoutPrefetched(chunk, tier) - ConfigTable.share(unmeasured(chunk, tier), thinSparsePpm);
         return Math.max(0, held - stored(plan.leaving(chunk, tier), sparsePpm));
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
  *   16 seal of the aging generation, log position
  *   24 session of the newest measurement, in the first tier only
  *   32 the other terms, in the order of their numbers
+ *  from level 4 on, behind both tiers: the prefetched term of each tier
  * </pre>
  *
  * The allocated sums are kept with each change of a term, so that a view and a change are O(1).
@@ -26,8 +27,11 @@ public final class ChunkSpaceTable extends RowTable {
     private static final int SEAL = FAILED + Long.BYTES;
     private static final int SESSION = SEAL + Long.BYTES;
     private static final int OTHERS = SESSION + Long.BYTES;
-    private static final int TIER_STRIDE = OTHERS + (Term.COUNT - ReservedSpaceTable.TERMS) * TERM_STRIDE;
-    private static final int STRIDE = SpaceClass.TIERS * TIER_STRIDE;
+    private static final int TIER_STRIDE = OTHERS + (Term.PREFETCHED - ReservedSpaceTable.TERMS) * TERM_STRIDE;
+    private static final int PREFETCHED = SpaceClass.TIERS * TIER_STRIDE;
+    private static final int[] ROW_LENGTHS = {
+        PREFETCHED, PREFETCHED, PREFETCHED, PREFETCHED + SpaceClass.TIERS * TERM_STRIDE
+    };
 
     private final ReservedSpaceTable[] reserved = new ReservedSpaceTable[SpaceClass.TIERS];
 
@@ -37,7 +41,7 @@ public final class ChunkSpaceTable extends RowTable {
      * @param capacity chunks at most.
      */
     public ChunkSpaceTable(final TableMemory memory, final int capacity) {
-        super(memory, "chunkSpace", STRIDE, capacity);
+        super(memory, "chunkSpace", ROW_LENGTHS, capacity);
         for (int i = 0; i < reserved.length; i++) {
             reserved[i] = new ReservedSpaceTable(memory, "reservedSpace" + i, capacity);
         }
@@ -110,6 +114,11 @@ public final class ChunkSpaceTable extends RowTable {
         return reserved[tier].allocated(chunk);
     }
 
+    /** What is allocated for data that exists or is on its way, bytes. */
+    public long withoutPrefetched(final int chunk, final int tier) {
+        return allocated(chunk, tier) - term(chunk, tier, Term.PREFETCHED);
+    }
+
     /** Sum of the terms of one priority, bytes. */
     public long allocated(final int chunk, final int tier, final int priority) {
         return reserved[tier].allocated(chunk, priority);
@@ -158,6 +167,9 @@ public final class ChunkSpaceTable extends RowTable {
     }
 
     private int termOffset(final int chunk, final int tier, final int priority, final int term) {
+        if (term == Term.PREFETCHED) {
+            return offset(chunk) + PREFETCHED + tier * TERM_STRIDE + priority * Long.BYTES;
+        }
         return tierOffset(chunk, tier)
                 + OTHERS
                 + (term - ReservedSpaceTable.TERMS) * TERM_STRIDE

@@ -170,14 +170,15 @@ public final class SpaceLimits {
         return buffer.getLong(offset(chunk, tier) + OVERSUBSCRIPTION);
     }
 
-    /** Nominal thin and thick bytes, pending and rx included, bytes. */
+    /** Nominal thin and thick bytes, pending, rx and prefetched included, bytes. */
     public long nominal(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK)
                 + space.term(chunk, tier, Term.THICK_PENDING)
                 + space.term(chunk, tier, Term.THICK_RX)
                 + space.term(chunk, tier, Term.THIN_NOMINAL)
                 + space.term(chunk, tier, Term.THIN_PENDING)
-                + space.term(chunk, tier, Term.THIN_RX);
+                + space.term(chunk, tier, Term.THIN_RX)
+                + space.term(chunk, tier, Term.PREFETCHED);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.Arrays;
  *  16 next + 1     20 previous + 1
  *  24 bytes        32 rx bytes     40 segments     44 rx segments
  *  48 dropped pending bytes        56 dropped pending rx bytes, only while a report ends
+ *  from level 4 on: 64 prefetched bytes            72 prefetched segments
  * </pre>
  *
  * The class shares its field with the {@link LocalBytes}.
@@ -29,20 +30,28 @@ public final class SpaceRowTable extends LinkedRowTable {
     private static final int RX_SEGMENTS = SEGMENTS + Integer.BYTES;
     private static final int DROPPED = RX_SEGMENTS + Integer.BYTES;
     private static final int DROPPED_RX = DROPPED + Long.BYTES;
-    private static final int STRIDE = DROPPED_RX + Long.BYTES;
+    private static final int PREFETCHED_BYTES = DROPPED_RX + Long.BYTES;
+    private static final int PREFETCHED_SEGMENTS = PREFETCHED_BYTES + Long.BYTES;
+    private static final int[] ROW_LENGTHS = {
+        PREFETCHED_BYTES, PREFETCHED_BYTES, PREFETCHED_BYTES, PREFETCHED_SEGMENTS + Long.BYTES
+    };
 
     private final SpaceIndex byKey;
     private final long[] localSums;
+    private final long[] prefetchedBytesByEm;
+    private final long[] prefetchedSegmentsByEm;
 
     /**
      * Takes the memory.
      *
      * @param capacity rows at most.
      */
-    public SpaceRowTable(TableMemory memory, final int capacity, final int chunkCapacity) {
-        super(memory, "spaceRows", STRIDE, capacity, LINKS);
+    public SpaceRowTable(TableMemory memory, final int capacity, final int chunkCapacity, final int emCapacity) {
+        super(memory, "spaceRows", ROW_LENGTHS, capacity, LINKS);
         byKey = new SpaceIndex(memory, capacity);
         localSums = new long[chunkCapacity * SpaceClass.TIERS];
+        prefetchedBytesByEm = new long[emCapacity];
+        prefetchedSegmentsByEm = new long[emCapacity];
     }
 
     public int find(final int em, final int chunk, final int spaceClass) {
@@ -98,11 +107,14 @@ public final class SpaceRowTable extends LinkedRowTable {
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byKey.clear();
         Arrays.fill(localSums, 0);
+        Arrays.fill(prefetchedBytesByEm, 0);
+        Arrays.fill(prefetchedSegmentsByEm, 0);
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
                 for (int row = ems.firstSpaceRow(em); row != NONE; row = next(row)) {
                     byKey.add(key(em, chunk(row), spaceClass(row)), row);
                     deriveLocal(row, 1);
+                    derivePrefetched(row, 1);
                     chunks.deriveSegments(
                             chunk(row), SpaceClass.tier(spaceClass(row)), (long) segments(row) + rxSegments(row));
                 }
@@ -160,6 +172,35 @@ public final class SpaceRowTable extends LinkedRowTable {
         localSums[chunk(row) * SpaceClass.TIERS + SpaceClass.tier(spaceClass(row))] += sign * localBytes(row);
     }
 
+    public long prefetchedBytes(final int row) {
+        return buffer.getLong(offset(row) + PREFETCHED_BYTES);
+    }
+
+    public int prefetchedSegments(final int row) {
+        return buffer.getInt(offset(row) + PREFETCHED_SEGMENTS);
+    }
+
+    public void prefetched(final int row, final long bytes, final int segments) {
+        derivePrefetched(row, -1);
+        buffer.putLong(offset(row) + PREFETCHED_BYTES, bytes);
+        buffer.putInt(offset(row) + PREFETCHED_SEGMENTS, segments);
+        derivePrefetched(row, 1);
+    }
+
+    /** Of all rows of an extent manager. */
+    public long prefetchedBytesOf(final int em) {
+        return prefetchedBytesByEm[em];
+    }
+
+    public long prefetchedSegmentsOf(final int em) {
+        return prefetchedSegmentsByEm[em];
+    }
+
+    private void derivePrefetched(final int row, final long sign) {
+        prefetchedBytesByEm[em(row)] += sign * prefetchedBytes(row);
+        prefetchedSegmentsByEm[em(row)] += sign * prefetchedSegments(row);
+    }
+
     public long bytes(final int row) {
         return buffer.getLong(offset(row) + BYTES);
     }
@@ -188,6 +229,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         final int offset = offset(row);
         return (buffer.getLong(offset + BYTES)
                         | buffer.getLong(offset + RX_BYTES)
+                        | buffer.getLong(offset + PREFETCHED_BYTES)
                         | buffer.getInt(offset + SEGMENTS)
                         | buffer.getInt(offset + RX_SEGMENTS))
                 != 0;

@@ -9,6 +9,7 @@ import io.stowage.engine.table.TableMemory;
  * <pre>
  *   0 next + 1     4 em row      8 chunk row    12 class
  *  16 bytes       24 rx bytes   32 segments     36 rx segments
+ *  from level 4 on: 40 prefetched bytes        48 prefetched segments
  * </pre>
  *
  * The class shares its field with the {@link LocalBytes}.
@@ -22,7 +23,11 @@ public final class StagedRowTable extends RowTable {
     private static final int RX_BYTES = BYTES + Long.BYTES;
     private static final int SEGMENTS = RX_BYTES + Long.BYTES;
     private static final int RX_SEGMENTS = SEGMENTS + Integer.BYTES;
-    private static final int STRIDE = RX_SEGMENTS + Integer.BYTES;
+    private static final int PREFETCHED_BYTES = RX_SEGMENTS + Integer.BYTES;
+    private static final int PREFETCHED_SEGMENTS = PREFETCHED_BYTES + Long.BYTES;
+    private static final int[] ROW_LENGTHS = {
+        PREFETCHED_BYTES, PREFETCHED_BYTES, PREFETCHED_BYTES, PREFETCHED_SEGMENTS + Long.BYTES
+    };
 
     private final SpaceIndex byKey;
 
@@ -32,7 +37,7 @@ public final class StagedRowTable extends RowTable {
      * @param capacity rows at most.
      */
     public StagedRowTable(final TableMemory memory, final int capacity) {
-        super(memory, "stagedRows", STRIDE, capacity);
+        super(memory, "stagedRows", ROW_LENGTHS, capacity);
         byKey = new SpaceIndex(memory, capacity);
     }
 
@@ -104,6 +109,19 @@ public final class StagedRowTable extends RowTable {
 
     public void localBytes(final int row, final long bytes) {
         buffer.putInt(offset(row) + CLASS, LocalBytes.pack(spaceClass(row), bytes));
+    }
+
+    public long prefetchedBytes(final int row) {
+        return buffer.getLong(offset(row) + PREFETCHED_BYTES);
+    }
+
+    public int prefetchedSegments(final int row) {
+        return buffer.getInt(offset(row) + PREFETCHED_SEGMENTS);
+    }
+
+    public void prefetched(final int row, final long bytes, final int segments) {
+        buffer.putLong(offset(row) + PREFETCHED_BYTES, bytes);
+        buffer.putInt(offset(row) + PREFETCHED_SEGMENTS, segments);
     }
 
     public long bytes(final int row) {

@@ -69,7 +69,7 @@ public final class Tables implements AutoCloseable {
         chunks = new ChunkTable(memory, limit.chunks());
         chunkSpace = new ChunkSpaceTable(memory, limit.chunks());
         ems = new ExtentManagerTable(memory, limit.extentManagers());
-        spaceRows = new SpaceRowTable(memory, limit.spaceRows(), limit.chunks());
+        spaceRows = new SpaceRowTable(memory, limit.spaceRows(), limit.chunks(), limit.extentManagers());
         reservations = new ReservationTable(memory, limit.reservationRows());
         takenChanges = new TakenChangeTable(memory, limit.extentManagers());
         repositions = new RepositionTable(memory, limit.chunks() * REPOSITIONS_PER_CHUNK, limit.extentManagers());

@@ -10,6 +10,7 @@ import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpaceRow;
@@ -197,6 +198,9 @@ final class ClusterPage {
                     .reduce(nowMs, Math::min);
             page.add(Metrics.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
         }
+        for (final PrefetchRow row : state.prefetched()) {
+            page.add(Metrics.EM_PREFETCHED, row.bytes(), Integer.toUnsignedString(row.em()));
+        }
         final List<RecoveryRow> recovery = state.recovery();
         final Map<Integer, Long> untold = Missing.of(recovery, List.of(), state.holdings()).ems().stream()
                 .collect(Collectors.toMap(Missing.OfEm::em, Missing.OfEm::untold));
@@ -310,6 +314,7 @@ final class ClusterPage {
             add(ChunkMetric.ALLOCATED, row.thinNewFresh() + row.thinNewAging(), tier, "thin_new");
             add(ChunkMetric.ALLOCATED, row.thinPending(), tier, "thin_pending");
             add(ChunkMetric.ALLOCATED, row.thinRx(), tier, "thin_rx");
+            add(ChunkMetric.ALLOCATED, row.prefetched(), tier, "prefetched");
             add(ChunkMetric.THIN_NOMINAL, row.thinNominal(), tier);
             add(ChunkMetric.SEGMENTS, row.segments(), tier);
         }

@@ -166,6 +166,8 @@ public final class Metrics {
     static final Metric EM_SILENCE = cluster("stowage_em_silence_seconds", "time since its last command", "em");
     static final Metric EM_REPORTED = cluster("stowage_em_reported_bytes", "full size of what it reported last", "em");
     static final Metric EM_RESERVED = cluster("stowage_em_reserved_bytes", "reserved, and not yet reported", "em");
+    static final Metric EM_PREFETCHED =
+            cluster("stowage_em_prefetched_bytes", "held in stock for future extents; absent if none", "em");
     static final Metric EM_RESERVATIONS =
             cluster("stowage_em_reservations", "space versions with open reservations", "em");
     static final Metric EM_OLDEST =

@@ -38,8 +38,9 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks) {
                 .collect(Collectors.toSet());
         final Map<Integer, Contents> chunks = new HashMap<>();
         for (final SpaceRow row : leaving.isEmpty() ? List.<SpaceRow>of() : state.space()) {
-            final Contents contents =
-                    new Contents(row.segments(), row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx());
+            final Contents contents = new Contents(
+                    row.segments(),
+                    row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched());
             if (leaving.contains(row.chunk()) && !contents.equals(Contents.EMPTY)) {
                 chunks.merge(row.chunk(), contents, Contents::and);
             }

@@ -100,7 +100,8 @@ public record ThinRoom(
                     + space.thickRx()
                     + space.thinNominal()
                     + space.thinPending()
-                    + space.thinRx();
+                    + space.thinRx()
+                    + space.prefetched();
         }
 
         long share(final long ppm) {

@@ -174,7 +174,8 @@ public final class StateCopy {
         final Map<Tier, Long> capacities = new EnumMap<>(Tier.class);
         for (final SpaceRow space : spaceByChunk.getOrDefault(row.chunk(), List.of())) {
             capacities.put(space.tier(), space.capacity());
-            final long bytes = otherBytes.getOrDefault(List.<Object>of(row.chunk(), space.tier()), space.allocated());
+            final long bytes = otherBytes.getOrDefault(
+                    List.<Object>of(row.chunk(), space.tier()), space.allocated() - space.prefetched());
             final long prioritized = Math.min(
                     bytes,
                     space.thickPrioritized()

@@ -115,6 +115,9 @@ public final class ChunkLists {
                 Column.size("THIN PENDING", SpaceRow::thinPending).minor(2),
                 Column.size("THIN RX", SpaceRow::thinRx).minor(3),
                 Column.size("THIN NOMINAL", SpaceRow::thinNominal).minor(3)));
+        if (rows.stream().anyMatch(row -> row.prefetched() > 0)) {
+            columns.add(Column.size("PREFETCHED", SpaceRow::prefetched).minor(2));
+        }
         columns.addAll(PlaceColumns.domains(fleet, row -> fleet.nodeOf(row.chunk())));
         return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has sent a keepalive");
     }

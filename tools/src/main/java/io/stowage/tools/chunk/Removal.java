@@ -44,7 +44,8 @@ record Removal(long segments, long bytes, long pendingBytes, long freeElsewhere)
             if (row.chunk() == chunk) {
                 segments += row.segments();
                 bytes += row.thick() + row.thinNominal();
-                pendingBytes += row.thickPending() + row.thinPending() + row.thickRx() + row.thinRx();
+                pendingBytes +=
+                        row.thickPending() + row.thinPending() + row.thickRx() + row.thinRx() + row.prefetched();
             } else if (others.contains(row.chunk())) {
                 freeElsewhere += row.free();
             }

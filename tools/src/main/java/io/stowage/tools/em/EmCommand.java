@@ -3,6 +3,7 @@ package io.stowage.tools.em;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpreadReporterRow;
@@ -18,8 +19,10 @@ import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.TableCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,34 +44,48 @@ public final class EmCommand extends Group {
                 .collect(Collectors.toMap(SpreadReporterRow::em, report -> report));
     }
 
-    private static Map<String, @Nullable Object> json(final EmRow row, final @Nullable SpreadReporterRow report) {
+    private static Map<String, @Nullable Object> json(
+            final EmRow row, final @Nullable SpreadReporterRow report, final PrefetchRow stock) {
         final Map<String, @Nullable Object> json = Rows.em(row);
         json.put("spreadReport", report == null ? null : report.state());
         json.put("spreadReportAgeMs", report == null || report.ageMs() < 0 ? null : report.ageMs());
+        json.put("prefetchedSegments", stock.segments());
+        json.put("prefetchedBytes", stock.bytes());
         return json;
+    }
+
+    private static Function<EmRow, PrefetchRow> stocks(final BlockingQueries state) {
+        final Map<Integer, PrefetchRow> byEm =
+                state.prefetched().stream().collect(Collectors.toMap(PrefetchRow::em, row -> row));
+        return row -> byEm.getOrDefault(row.em(), new PrefetchRow(row.em(), 0, 0));
     }
 
     public static Listing<EmRow> listing(final BlockingQueries state, final List<EmRow> rows) {
         final Map<Integer, SpreadReporterRow> reports = spreadReports(state);
         final long nowMs = state.status().timeMs();
+        final Function<EmRow, PrefetchRow> stock = stocks(state);
+        final List<Column<EmRow>> columns = new ArrayList<>(List.of(
+                Column.figure("EM", EmRow::em),
+                Column.size("RESERVED", EmRow::pendingBytes),
+                Column.size("REPORTED", EmRow::reportedBytes),
+                Column.count("ROWS", EmRow::rows).minor(2),
+                Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(3),
+                Column.figure("OPEN VERSIONS", EmRow::versions),
+                Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(4),
+                Column.ago("HEARD", EmRow::lastSeenMs, nowMs),
+                Column.<EmRow>word(
+                                "SPREAD REPORT",
+                                row -> reports.containsKey(row.em())
+                                        ? reports.get(row.em()).state()
+                                        : "-")
+                        .minor(1)));
+        if (rows.stream().anyMatch(row -> stock.apply(row).bytes() > 0)) {
+            columns.add(2, Column.size("PREFETCHED", row -> stock.apply(row).bytes()));
+        }
         return new Listing<>(
                 rows,
-                row -> json(row, reports.get(row.em())),
-                List.of(
-                        Column.figure("EM", EmRow::em),
-                        Column.size("RESERVED", EmRow::pendingBytes),
-                        Column.size("REPORTED", EmRow::reportedBytes),
-                        Column.count("ROWS", EmRow::rows).minor(2),
-                        Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(3),
-                        Column.figure("OPEN VERSIONS", EmRow::versions),
-                        Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(4),
-                        Column.ago("HEARD", EmRow::lastSeenMs, nowMs),
-                        Column.<EmRow>word(
-                                        "SPREAD REPORT",
-                                        row -> reports.containsKey(row.em())
-                                                ? reports.get(row.em()).state()
-                                                : "-")
-                                .minor(1)),
+                row -> json(row, reports.get(row.em()), stock.apply(row)),
+                columns,
                 "no extent managers yet; 'stowage alloc' acts as one");
     }
 
@@ -82,7 +99,7 @@ public final class EmCommand extends Group {
     }
 
     /** One extent manager and its reservations. */
-    @Command(name = "show", description = "Show one extent manager and its open reservations.")
+    @Command(name = "show", description = "Show one extent manager, its prefetched space and its open reservations.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "EM", description = "Extent manager id.")
         private int em;

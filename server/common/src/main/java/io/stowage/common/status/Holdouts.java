@@ -42,7 +42,8 @@ public final class Holdouts {
 
     /** Segments, or reservations for some. */
     public static boolean holdsAnything(final SpaceRow row) {
-        return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() > 0;
+        return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched()
+                > 0;
     }
 
     /** The chunks that are not empty. */

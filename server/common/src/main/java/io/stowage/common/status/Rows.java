@@ -172,6 +172,7 @@ public final class Rows {
                 "thinPending", s.thinPending(),
                 "thinRx", s.thinRx(),
                 "thinNominal", s.thinNominal(),
+                "prefetched", s.prefetched(),
                 "thickPrioritized", s.thickPrioritized(),
                 "thickPendingPrioritized", s.thickPendingPrioritized(),
                 "thickRxPrioritized", s.thickRxPrioritized(),

@@ -1,0 +1,12 @@
+package io.stowage.client.keeper;
+
+/**
+ * A keeper's stock of prefetched placements. All figures are 0 if prefetching is off.
+ *
+ * @param extents placements in stock.
+ * @param bytes the nominal size of all their segments.
+ * @param hits allocations since the start that found a placement in stock.
+ * @param misses allocations that did not, and had to wait.
+ * @param dropped placements that were released unused.
+ */
+public record PrefetchStatus(long extents, long bytes, long hits, long misses, long dropped) {}

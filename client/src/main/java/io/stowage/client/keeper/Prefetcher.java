@@ -1,0 +1,380 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.ExtentState;
+import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ResultCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link Stock}s of prefetched placements filled and valid, and the ledger in step with them. Without a session it only hands placements out. See
+ * decision 0031.
+ */
+final class Prefetcher {
+    private static final int MAX_STOCKS = 1_024;
+    private static final int MAX_REFILLS_IN_FLIGHT = 4;
+
+    /** The engine decides nothing else while it places a refill. */
+    private static final int SEGMENTS_PER_REFILL = 1_536;
+
+    private static final long PLAN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The server does not avoid the nodes of a stop check, so in a small pool most refills are useless while one runs. */
+    private static final long AFTER_USELESS_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long AFTER_RELEASE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Until it is reported, the server takes a used placement for stock, and a refill for data. */
+    private static final long REPORT_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Refill(Stock stock, int extents) {}
+
+    private final KeeperSettings settings;
+    private final Books books;
+    private final ChunkMap chunks;
+    private final ReportRequests reports;
+    private final StockTargets targets;
+    private final Map<Stock.Key, Stock> stocks = new LinkedHashMap<>();
+    private final Map<Long, Refill> refills = new HashMap<>();
+    private final ReserveRequest request = new ReserveRequest();
+
+    /** Placements of the last refills that cannot be used. The ledger has them only after their reply. */
+    private final List<Runnable> rejected = new ArrayList<>();
+
+    private boolean isConnected;
+    private boolean isPlanDue;
+    private long plannedAtNs;
+    private long nowNs;
+    private long topologyVersion = -1;
+
+    /** The space version of the last drop that no report covers yet; 0 if there is none. */
+    private long droppedInVersion;
+
+    private @Nullable Long changedAtNs;
+    private long reportedExtents;
+    private long hits;
+    private long misses;
+    private long dropped;
+
+    Prefetcher(final Parts parts) {
+        settings = parts.settings();
+        books = parts.books();
+        chunks = parts.chunks();
+        reports = parts.reports();
+        targets = new StockTargets(settings);
+        chunks.listen(this::dropUnusable);
+    }
+
+    boolean isEnabled() {
+        return settings.maxPrefetchedExtents > 0 && settings.maxPrefetchedBytes > 0;
+    }
+
+    /** As of the last poll. */
+    boolean isConnected() {
+        return isConnected;
+    }
+
+    PrefetchStatus status() {
+        long extents = 0;
+        long bytes = 0;
+        for (final Stock stock : stocks.values()) {
+            extents += stock.placements.size();
+            bytes += stock.placements.size() * stock.extentBytes();
+        }
+        return new PrefetchStatus(extents, bytes, hits, misses, dropped);
+    }
+
+    // Demand
+    // ----------------------------------------------------------------------------------------------------
+
+    /**
+     * Saves a new extent with a placement from stock; null if there is none.
+     *
+     * @throws IOException if the table fails; the placement stays in stock.
+     */
+    @Nullable
+    Extent take(final long id, final ExtentKind kind, final ExtentPolicy policy) throws IOException {
+        final Stock stock = stocks.get(Stock.Key.of(kind, policy));
+        if (stock == null || stock.placements.isEmpty()) {
+            return null;
+        }
+        final Extent extent = new Extent(id, kind, 0, stock.placements.getFirst());
+        books.addPrefetched(extent);
+        stock.placements.removeFirst();
+        isPlanDue |= stock.missing() > 0;
+        onChanged();
+        return extent;
+    }
+
+    void onAllocation(final ExtentKind kind, final ExtentPolicy policy, final boolean isHit, final long timeNs) {
+        hits += isHit ? 1 : 0;
+        misses += isHit ? 0 : 1;
+        isPlanDue |= !isHit;
+        onDemand(kind, policy, 1, timeNs);
+    }
+
+    /** The PERFORMANCE tier has refused an extent, which now needs this kind. */
+    void onFallback(final ExtentKind kind, final ExtentPolicy policy) {
+        onDemand(kind, policy, 1, nowNs);
+    }
+
+    void warmUp(final ExtentPolicy policy, final long timeNs) {
+        final ExtentKind first = policy.performance() == null ? policy.capacity() : policy.performance();
+        onDemand(Objects.requireNonNull(first), policy, 0, timeNs);
+        isPlanDue = true;
+    }
+
+    private void onDemand(final ExtentKind kind, final ExtentPolicy policy, final int extents, final long timeNs) {
+        final Stock.Key key = Stock.Key.of(kind, policy);
+        Stock stock = stocks.get(key);
+        if (stock == null && isEnabled() && stocks.size() < MAX_STOCKS) {
+            stock = new Stock(key, timeNs);
+            stocks.put(key, stock);
+        }
+        if (stock != null) {
+            stock.onDemand(extents, timeNs);
+        }
+    }
+
+    // Refills
+    // ----------------------------------------------------------------------------------------------------
+
+    int poll(final ExtentProtocol protocol, final long timeNs) {
+        nowNs = timeNs;
+        isConnected = protocol.state() == ExtentState.READY;
+        rejected.forEach(Runnable::run);
+        rejected.clear();
+        if (stocks.isEmpty()
+                || !isConnected
+                || !chunks.isKnown()
+                || (!isPlanDue && Math.abs(nowNs - plannedAtNs) < PLAN_INTERVAL_NS)) {
+            return 0;
+        }
+        isPlanDue = false;
+        plannedAtNs = nowNs;
+        targets.update(protocol, stocks.values(), nowNs);
+        stocks.values().forEach(stock -> release(stock, stock.surplus()));
+        stocks.values().removeIf(stock -> stock.wanted(nowNs) == 0 && stock.requested == 0);
+        requestReport();
+        return refill(protocol);
+    }
+
+    private void requestReport() {
+        final long extents = status().extents();
+        if (changedAtNs != null
+                && (nowNs - changedAtNs >= REPORT_DELAY_NS || extents > reportedExtents + reportedExtents / 4)) {
+            changedAtNs = null;
+            reportedExtents = extents;
+            reports.want();
+        }
+    }
+
+    private int refill(final ExtentProtocol protocol) {
+        long extentsLeft = settings.maxPrefetchedExtents;
+        long bytesLeft = settings.maxPrefetchedBytes;
+        for (final Stock stock : stocks.values()) {
+            extentsLeft -= stock.placements.size() + stock.requested;
+            bytesLeft -= (stock.placements.size() + stock.requested) * stock.extentBytes();
+        }
+        int sent = 0;
+        for (Stock stock;
+                refills.size() < MAX_REFILLS_IN_FLIGHT && (stock = emptiest(extentsLeft, bytesLeft)) != null; ) {
+            final int extents = refillSize(stock, extentsLeft, bytesLeft);
+            final ExtentPolicy locality =
+                    chunks.withKnownLocations(new ExtentPolicy(stock.key.node(), stock.key.zone(), null, null));
+            final long correlationId = protocol.reserve(
+                    Allocations.describeNew(request, stock.key.kind(), locality, extents)
+                            .partial(true),
+                    nowNs);
+            if (correlationId < 0) {
+                isPlanDue = true;
+                break;
+            }
+            refills.put(correlationId, new Refill(stock, extents));
+            stock.requested += extents;
+            extentsLeft -= extents;
+            bytesLeft -= extents * stock.extentBytes();
+            sent++;
+        }
+        return sent;
+    }
+
+    /** Of the stocks that can be refilled now, the one with the smallest share of its target. */
+    private @Nullable Stock emptiest(final long extentsLeft, final long bytesLeft) {
+        Stock found = null;
+        for (final Stock stock : stocks.values()) {
+            if (refillSize(stock, extentsLeft, bytesLeft) > 0
+                    && (found == null
+                            || (long) stock.missing() * found.target > (long) found.missing() * stock.target)) {
+                found = stock;
+            }
+        }
+        return found;
+    }
+
+    private int refillSize(final Stock stock, final long extentsLeft, final long bytesLeft) {
+        final long extents = Math.min(stock.missing(), Math.min(extentsLeft, bytesLeft / stock.extentBytes()));
+        if (nowNs - stock.refillFromNs < 0 || (extents < stock.smallestRefill() && !stock.placements.isEmpty())) {
+            return 0;
+        }
+        return (int) Math.min(
+                extents,
+                Math.max(Stock.BATCH, SEGMENTS_PER_REFILL / stock.key.kind().segments()));
+    }
+
+    void onAllowance(final long correlationId, final long extents) {
+        targets.onAllowance(correlationId, extents);
+        isPlanDue = true;
+    }
+
+    boolean awaits(final long correlationId) {
+        return refills.containsKey(correlationId);
+    }
+
+    ReserveAction onReserved(final long correlationId, final ReserveForAllocationReplyDecoder reply) {
+        final Stock stock = end(correlationId);
+        final ReserveForAllocationReplyDecoder.ItemsDecoder item = reply.items().next();
+        final long extents = item.extents();
+        if (item.result() != ResultCode.OK) {
+            stock.refillFromNs = nowNs + AFTER_FAILURE_NS;
+        }
+        final ReserveForAllocationReplyDecoder.ItemsDecoder.ChunksDecoder granted = item.chunks();
+        final Segment[] segments = new Segment[stock.key.kind().segments()];
+        long usable = 0;
+        for (long extent = 0; extent < extents; extent++) {
+            for (int i = 0; i < segments.length; i++) {
+                segments[i] = new Segment((int) granted.next().chunk(), false);
+            }
+            final List<Segment> placement = List.of(segments);
+            if (isUsable(stock, placement)) {
+                stock.placements.add(placement);
+                usable++;
+            } else {
+                placement.forEach(segment -> chunks.require(segment.chunk()));
+                rejected.add(() -> drop(stock, placement));
+            }
+        }
+        if (2 * usable < extents) {
+            stock.refillFromNs = nowNs + AFTER_USELESS_NS;
+        }
+        onChanged();
+        return ReserveAction.PREFETCH;
+    }
+
+    /** A refill was refused, or its reply is lost. The next report frees what it may have reserved. */
+    void onFailed(final long correlationId) {
+        end(correlationId).refillFromNs = nowNs + AFTER_FAILURE_NS;
+        reports.want();
+    }
+
+    private Stock end(final long correlationId) {
+        final Refill refill = Objects.requireNonNull(refills.remove(correlationId));
+        refill.stock.requested -= refill.extents;
+        isPlanDue = true;
+        return refill.stock;
+    }
+
+    private void onChanged() {
+        if (changedAtNs == null) {
+            changedAtNs = nowNs;
+        }
+    }
+
+    // Drops
+    // ----------------------------------------------------------------------------------------------------
+
+    void onTopology(final long version) {
+        if (version != topologyVersion) {
+            topologyVersion = version;
+            dropAll();
+        }
+    }
+
+    void dropAll() {
+        stocks.values().forEach(stock -> release(stock, stock.placements.size()));
+        targets.forget();
+    }
+
+    /**
+     * An extent of the application was refused. If space is lacking, this releases the stocks that may hold it: the server does not know yet of all of them.
+     *
+     * @return whether space is on its way back.
+     */
+    boolean makesSpace(final ExtentKind kind, final Reason reason) {
+        if (reason != Reason.CHUNKS_FULL
+                && reason != Reason.OVERSUBSCRIBED
+                && reason != Reason.REBUILD_HEADROOM
+                && reason != Reason.SPACE_UNSETTLED) {
+            return false;
+        }
+        boolean isRefilling = false;
+        for (final Stock stock : stocks.values()) {
+            final ExtentKind held = stock.key.kind();
+            // The default pool has an id too.
+            if (held.tier() == kind.tier() && (held.pool() == kind.pool() || held.pool() == 0 || kind.pool() == 0)) {
+                release(stock, stock.placements.size());
+                stock.refillFromNs = nowNs + AFTER_RELEASE_NS;
+                isRefilling |= stock.requested > 0;
+            }
+        }
+        return isRefilling || droppedInVersion != 0;
+    }
+
+    void onReported(final long version) {
+        if (version > droppedInVersion) {
+            droppedInVersion = 0;
+        }
+    }
+
+    private void dropUnusable() {
+        for (final Stock stock : stocks.values()) {
+            for (int left = stock.placements.size(); left > 0; left--) {
+                final List<Segment> placement = stock.placements.removeFirst();
+                if (isUsable(stock, placement)) {
+                    stock.placements.addLast(placement);
+                } else {
+                    drop(stock, placement);
+                }
+            }
+        }
+    }
+
+    private boolean isUsable(final Stock stock, final List<Segment> placement) {
+        for (final Segment segment : placement) {
+            if (!chunks.isOpen(segment.chunk(), stock.key.kind().tier())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void release(final Stock stock, final int extents) {
+        for (int i = 0; i < extents; i++) {
+            drop(stock, stock.placements.removeFirst());
+        }
+    }
+
+    private void drop(final Stock stock, final List<Segment> placement) {
+        final ExtentKind kind = stock.key.kind();
+        for (final Segment segment : placement) {
+            books.ledger().dropPrefetched(segment.chunk(), kind.spaceClass(), kind.segmentBytes());
+        }
+        dropped++;
+        droppedInVersion = books.ledger().version();
+        reportedExtents = Math.max(0, reportedExtents - 1);
+        isPlanDue = true;
+        reports.want();
+    }
+}

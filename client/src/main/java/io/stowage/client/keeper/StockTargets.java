@@ -1,0 +1,88 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Sizes the stocks: by their demand, within the server's allowance for each kind, and within the configured limits for all together. */
+final class StockTargets {
+    private static final long QUERY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long NONE = 0;
+
+    private static final class Allowance {
+        private long extents;
+        private long wanted;
+        private long awaited = NONE;
+        private long askAtNs;
+
+        private Allowance(final long nowNs) {
+            askAtNs = nowNs;
+        }
+    }
+
+    private final KeeperSettings settings;
+    private final Map<ExtentKind, Allowance> allowances = new LinkedHashMap<>();
+
+    StockTargets(final KeeperSettings settings) {
+        this.settings = settings;
+    }
+
+    void onAllowance(final long correlationId, final long extents) {
+        for (final Allowance allowance : allowances.values()) {
+            if (allowance.awaited == correlationId) {
+                allowance.awaited = NONE;
+                allowance.extents = extents;
+                allowance.askAtNs += QUERY_INTERVAL_NS - QUERY_TIMEOUT_NS;
+            }
+        }
+    }
+
+    /** Nothing is allowed until the server has answered a new query. */
+    void forget() {
+        allowances.clear();
+    }
+
+    void update(final ExtentProtocol protocol, final Collection<Stock> stocks, final long nowNs) {
+        allowances.values().forEach(allowance -> allowance.wanted = 0);
+        for (final Stock stock : stocks) {
+            allowances.computeIfAbsent(stock.key.kind(), _ -> new Allowance(nowNs)).wanted += stock.wanted(nowNs);
+        }
+        double extents = 0;
+        double bytes = 0;
+        for (final Stock stock : stocks) {
+            final double allowed = allowed(stock, nowNs);
+            extents += allowed;
+            bytes += allowed * stock.extentBytes();
+        }
+        final double share = extents == 0
+                ? 0
+                : Math.min(1, Math.min(settings.maxPrefetchedExtents / extents, settings.maxPrefetchedBytes / bytes));
+        for (final Stock stock : stocks) {
+            stock.target = (int) Math.round(allowed(stock, nowNs) * share);
+        }
+        allowances.values().removeIf(allowance -> allowance.wanted == 0);
+        allowances.forEach((kind, allowance) -> query(protocol, kind, allowance, nowNs));
+    }
+
+    private double allowed(final Stock stock, final long nowNs) {
+        final Allowance allowance = allowances.get(stock.key.kind());
+        return allowance == null || allowance.wanted == 0
+                ? 0
+                : stock.wanted(nowNs) * Math.min(1, (double) allowance.extents / allowance.wanted);
+    }
+
+    private static void query(
+            final ExtentProtocol protocol, final ExtentKind kind, final Allowance allowance, final long nowNs) {
+        if (nowNs - allowance.askAtNs >= 0) {
+            final long correlationId =
+                    protocol.queryPrefetch(kind.pool(), kind.spaceClass(), kind.segmentBytes(), kind.segments());
+            if (correlationId > 0) {
+                allowance.awaited = correlationId;
+                allowance.askAtNs = nowNs + QUERY_TIMEOUT_NS;
+            }
+        }
+    }
+}
