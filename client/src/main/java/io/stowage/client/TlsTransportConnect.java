@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class TlsTransportConnect implements TransportConnect {
     private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Before a door is asked again: an election takes a second or more. */
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Before a member is asked again. Half of it is added to a failover, on average; each attempt costs the member a TLS handshake. */
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** Chunks are many, and no write waits for their sessions. */
+    private static final long CHUNK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long DEAD_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -135,7 +138,7 @@ final class TlsTransportConnect implements TransportConnect {
         private void giveUp(final String why, final boolean isFollower, final long nowNs) {
             close();
             failure = why;
-            notBeforeNs = nowNs + PAUSE_NS;
+            notBeforeNs = nowNs + (identity.role() == Role.CHUNK ? CHUNK_PAUSE_NS : PAUSE_NS);
             // With a follower about, any member that does not answer now may lead in a moment.
             isWorthRepeating = isFollower;
             final boolean isElecting =

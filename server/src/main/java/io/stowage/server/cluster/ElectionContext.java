@@ -21,7 +21,7 @@ public final class ElectionContext {
 
     private final HostConfig config;
 
-    ElectionContext(final HostConfig config) {
+    public ElectionContext(final HostConfig config) {
         this.config = config;
     }
 

@@ -115,7 +115,7 @@ final class DescribeConfig implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
                 Invocation.of(spec).overrides());
-        final String value = settings.text(key);
+        final String value = settings.effectiveText(key);
         final String unset = key.defaultText().isEmpty() ? "empty" : key.defaultText();
         final List<String> lines = new ArrayList<>(List.of(
                 key.path() + ", a key of the configuration file",

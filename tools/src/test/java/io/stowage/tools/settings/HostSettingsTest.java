@@ -7,6 +7,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.server.ServerException;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.ElectionContext;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
@@ -23,6 +24,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HostSettingsTest {
     @TempDir
     private Path directory;
+
+    @Test
+    void shouldShowAndUseTheElectionTimesThatFollowFromThoseThatAreSet() {
+        final Settings settings = Settings.load(null, Map.of("cluster.heartbeat-interval", "1500ms"));
+
+        assertThat(new ElectionContext(settings.config(Key.ofHosts())).electionTimeoutNs())
+                .isEqualTo(2_000_000_000L);
+        assertThat(settings.effectiveText(Key.CLUSTER_ELECTION_TIMEOUT)).isEqualTo("2000ms");
+        assertThat(settings.effectiveText(Key.CLUSTER_CANDIDATE_TIMEOUT)).isEqualTo("200ms");
+        assertThat(Settings.load(null, Map.of("cluster.heartbeat-interval", "soon"))
+                        .effectiveText(Key.CLUSTER_ELECTION_TIMEOUT))
+                .isEqualTo("1s");
+    }
 
     @Test
     void shouldWriteEachDefaultAsItIsDeclaredAndInsideItsRange() {

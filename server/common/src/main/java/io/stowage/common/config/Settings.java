@@ -6,6 +6,7 @@ import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.Typed;
 import io.stowage.scenario.NearestName;
+import io.stowage.server.cluster.ElectionContext;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -271,6 +273,27 @@ public final class Settings {
     /** A value for people: as it would stand in the file. */
     public String text(final Key key) {
         return setting(key).value.toString();
+    }
+
+    /** As {@link #text}, but an election time that is not set has the value that a member derives from the others. */
+    public String effectiveText(final Key key) {
+        final List<Key> times =
+                List.of(Key.CLUSTER_ELECTION_TIMEOUT, Key.CLUSTER_HEARTBEAT_INTERVAL, Key.CLUSTER_CANDIDATE_TIMEOUT);
+        if (isTold(key) || !times.contains(key)) {
+            return text(key);
+        }
+        try {
+            final ElectionContext elections = new ElectionContext(config(times));
+            final long timeNs = switch (key) {
+                case CLUSTER_ELECTION_TIMEOUT -> elections.electionTimeoutNs();
+                case CLUSTER_HEARTBEAT_INTERVAL -> elections.heartbeatIntervalNs();
+                default -> elections.candidateTimeoutNs();
+            };
+            return timeNs == key.defaultNumber() ? text(key) : TimeUnit.NANOSECONDS.toMillis(timeNs) + "ms";
+        } catch (final ToolException invalid) {
+            // No member starts with these settings, and the listing must still show the invalid one.
+            return text(key);
+        }
     }
 
     /** Sizes and times that were told without a unit, and can hardly be meant so. */
