@@ -37,9 +37,9 @@ public final class BalancePlanner {
     private final SteeringTable steering;
     private final PlanTable plan;
     private final PoolTable pools;
-    private final ChunkLoads loads;
     private final CandidateIndex index;
     private final BalanceTargets targets;
+    private final PlanInputs inputs;
     private final Imbalance imbalance;
     private final BalanceRules rules;
     private final BalanceSearch search;
@@ -52,10 +52,10 @@ public final class BalancePlanner {
         steering = tables.steering;
         plan = tables.plan;
         pools = tables.pools;
-        loads = tables.loads;
         this.index = index;
         targets = new BalanceTargets(tables, index);
-        imbalance = new Imbalance(tables, index);
+        inputs = targets.inputs();
+        imbalance = new Imbalance(tables);
         rules = new BalanceRules(tables);
         search = new BalanceSearch(tables, targets, imbalance);
         drains = new SpaceForDrains(tables, index, targets);
@@ -130,20 +130,21 @@ public final class BalancePlanner {
             forgetUnconfirmed(pool, tier, false);
         }
         final boolean learns = cluster.level() >= RulesLevel.V0_4;
-        if (learns && !hasCopies(pool, tier)) {
+        targets.find(pool, tier, isRemoving);
+        if (learns && inputs.hasUnconfirmedMoves() && !inputs.hasCopies()) {
             // Each move holds space at its destination, so all that still count have failed or were given back.
             forgetUnconfirmed(pool, tier, true);
+            targets.find(pool, tier, isRemoving);
         }
-        targets.find(pool, tier, isRemoving);
         imbalance.of(targets);
         if (learns && search.review(rules.moversShare(nowMs) == 1, activeMs)) {
-            targets.find(pool, tier, isRemoving);
+            targets.findAgain();
             imbalance.of(targets);
         }
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         if (learns && search.endsIn(state)) {
             search.settle(activeMs);
-            targets.find(pool, tier, isRemoving);
+            targets.findAgain();
             imbalance.of(targets);
         }
         if (state == BalanceState.EVEN) {
@@ -161,32 +162,27 @@ public final class BalancePlanner {
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
         final boolean freesSpace = learns && drains.plan(nowMs);
         final double moversShare = moves || freesSpace ? rules.moversShare(nowMs) : 0;
-        for (int position = targets.start(); position < targets.end(); position++) {
+        boolean isAnyAsked = false;
+        for (int i = targets.start(); i < targets.end(); i++) {
+            final int position = index.order().inRowOrder(i);
             final long toFree = freesSpace ? drains.toGive(position) : 0;
-            write(position, tier, moves, toFree, moves || toFree > 0 ? moversShare : 0);
+            isAnyAsked |= write(position, tier, moves, toFree, moves || toFree > 0 ? moversShare : 0);
+            if (learns && moves) {
+                search.direct(position);
+            }
         }
         if (learns && moves) {
-            search.planned();
+            search.planned(isAnyAsked);
         }
         steering.set(Field.HAS_MOVES, moves || freesSpace || steering.is(Field.HAS_MOVES));
         index.emptiest().close();
     }
 
-    private boolean hasCopies(final int pool, final int tier) {
-        final TopologyOrder order = index.order();
-        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
-            if (loads.arriving(order.chunk(position), tier) > 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Nobody tells of a move that has failed. */
     private void forgetUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();
-        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
-            final int chunk = order.chunk(position);
+        for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
+            final int chunk = order.chunk(order.inRowOrder(i));
             plan.set(chunk, tier, OfTier.LEAVING_AGED, recentToo ? 0 : plan.get(chunk, tier, OfTier.LEAVING));
             plan.set(chunk, tier, OfTier.LEAVING, 0);
         }
@@ -214,11 +210,10 @@ public final class BalancePlanner {
 
     /** What should leave a chunk for balance, bytes as stored. */
     private long surplus(final int position, final boolean isSearching) {
-        final int chunk = targets.chunk(position);
         // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
-        final long unsure = ChunkLoads.stored(loads.unmeasured(chunk, targets.tier()), targets.thinSparsePpm());
+        final long unsure = ChunkLoads.stored(inputs.unmeasured(position), targets.thinSparsePpm());
         final boolean isSettled = targets.corrections().isSettled() && targets.isLevelled(position);
-        if (!targets.takesPart(position) || !index.isEligible(chunk) || isSettled) {
+        if (!targets.takesPart(position) || !inputs.isEligible(position) || isSettled) {
             return 0;
         }
         return (isSearching ? search.toGive(position) : targets.load(position) - targets.target(position)) - unsure;
@@ -235,15 +230,19 @@ public final class BalancePlanner {
         return onlyGives ? 0 : imbalance.gainsBelow(target);
     }
 
-    private void write(
+    /** Returns whether the chunk is asked to give. */
+    private boolean write(
             final int position, final int tier, final boolean moves, final long toFree, final double moversShare) {
         final int chunk = targets.chunk(position);
-        final long sparsePpm = loads.sparsePpm(chunk, tier);
-        final long holdings = (long) (loads.reported(chunk, tier) * moversShare);
+        final long sparsePpm = inputs.sparsePpm(position);
+        final long holdings = (long) (inputs.reported(position) * moversShare);
         final boolean isSearching = moves && targets.corrections().isSearching() && targets.isLevelled(position);
-        final long over = toFree > 0 ? toFree : surplus(position, isSearching);
-        final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
-        final long out = Math.clamp((long) nominal, 0, holdings);
+        long out = 0;
+        if (holdings > 0) {
+            final long over = toFree > 0 ? toFree : surplus(position, isSearching);
+            final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
+            out = Math.clamp((long) nominal, 0, holdings);
+        }
         plan.set(chunk, tier, OfTier.TARGET, isSearching ? targets.highestLoad(position) : gainsBelow(position, moves));
         plan.set(chunk, tier, PlanTable.Correction.FREES_SPACE, Long.signum(toFree));
         plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
@@ -253,5 +252,6 @@ public final class BalancePlanner {
         plan.set(chunk, tier, OfTier.HOLDINGS, holdings);
         plan.set(chunk, tier, OfTier.WALKED, 0);
         plan.set(chunk, tier, OfTier.GIVEN, 0);
+        return out > 0;
     }
 }

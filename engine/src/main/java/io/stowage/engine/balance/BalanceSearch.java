@@ -136,20 +136,20 @@ final class BalanceSearch {
         }
     }
 
-    /** A plan with moves is written. */
-    void planned() {
-        boolean isAnyAsked = false;
-        for (int position = targets.start(); position < targets.end(); position++) {
-            final int chunk = targets.chunk(position);
-            if (targets.isLevelled(position) && plan.get(chunk, targets.tier(), Correction.DIRECTION) == 0) {
-                plan.set(
-                        chunk,
-                        targets.tier(),
-                        Correction.DIRECTION,
-                        targets.load(position) > targets.target(position) ? 1 : -1);
-            }
-            isAnyAsked |= plan.get(chunk, targets.tier(), PlanTable.OfTier.OUT) > 0;
+    /** In a plan with moves, decides whether a chunk gives or gains in this run, unless that is decided. */
+    void direct(final int position) {
+        final int chunk = targets.chunk(position);
+        if (targets.isLevelled(position) && plan.get(chunk, targets.tier(), Correction.DIRECTION) == 0) {
+            plan.set(
+                    chunk,
+                    targets.tier(),
+                    Correction.DIRECTION,
+                    targets.load(position) > targets.target(position) ? 1 : -1);
         }
+    }
+
+    /** A plan with moves is written; it may ask no chunk to give. */
+    void planned(final boolean isAnyAsked) {
         if (targets.corrections().isSearching() && !isAnyAsked) {
             set(Feedback.HAS_REFUSAL, 1);
         }

@@ -1,25 +1,20 @@
 package io.stowage.engine.balance;
 
 import io.stowage.codecs.BalanceRole;
-import io.stowage.codecs.Health;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.state.ChunkLoads;
-import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.PlanTable;
-import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
-import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.state.Term;
 import java.util.function.IntPredicate;
 
 /**
@@ -46,22 +41,17 @@ public final class BalanceTargets {
     private static final int LEVELS = TopologyOrder.ZONE + 1;
 
     private final ClusterTable cluster;
-    private final ChunkTable chunks;
-    private final ChunkSpaceTable space;
     private final DiskTable disks;
     private final ConfigTable config;
-    private final PlanTable plan;
     private final ExtentWidthTable widths;
-    private final ChunkLoads chunkLoads;
-    private final SpaceRowTable spaceRows;
     private final CandidateIndex index;
     private final TopologyOrder order;
+    private final PlanInputs inputs;
     private final AilingSources sources;
     private final TargetCorrections corrections;
     private final FailingSources failing;
 
     // By position.
-    private final long[] loads;
     private final long[] targets;
     private final long[] floors;
     private final BalanceRole[] roles;
@@ -78,7 +68,6 @@ public final class BalanceTargets {
 
     private int pool;
     private int tier;
-    private boolean hasThinData;
 
     /** From this level of fill on, no floor raises a target. */
     private double highestFloor;
@@ -86,7 +75,6 @@ public final class BalanceTargets {
     private boolean isAnyBoundBroken;
     private int start;
     private int end;
-    private long thinSparsePpm;
     private long total;
     private double highestLevel;
     private double limitLevel;
@@ -96,20 +84,16 @@ public final class BalanceTargets {
 
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
-        chunks = tables.chunks;
-        space = tables.chunkSpace;
+        final ChunkTable chunks = tables.chunks;
         disks = tables.disks;
         config = tables.config;
-        plan = tables.plan;
         widths = tables.extentWidths;
-        chunkLoads = tables.loads;
-        spaceRows = tables.spaceRows;
         this.index = index;
         order = index.order();
+        inputs = new PlanInputs(tables, index);
         sources = new AilingSources(tables, index);
         failing = new FailingSources(tables, index);
         corrections = new TargetCorrections(tables);
-        loads = new long[chunks.capacity()];
         targets = new long[chunks.capacity()];
         floors = new long[chunks.capacity()];
         roles = new BalanceRole[chunks.capacity()];
@@ -125,10 +109,15 @@ public final class BalanceTargets {
         tier = tierCode;
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
+        inputs.read(start, end, tier, leaves);
+        findAgain();
+    }
+
+    /** Finds the same pool's targets again, when only their corrections have changed. */
+    void findAgain() {
         overflow = 0;
         isAnyBoundBroken = false;
-        weighThin();
-        collect(leaves);
+        collect();
         final long capacity = sum(sharingCapacity, start, end);
         highestLevel = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
         if (capacity > 0) {
@@ -170,7 +159,7 @@ public final class BalanceTargets {
         double amount = (double) sum(stayingLoad, start, end);
         for (int position = start; position < end; position++) {
             amount += roles[position] == BalanceRole.LEAVES || roles[position] == BalanceRole.LOST
-                    ? (double) loads[position]
+                    ? (double) load(position)
                     : 0;
         }
         amount -= (double) config.value(Setting.EXTENT_BYTES);
@@ -191,26 +180,13 @@ public final class BalanceTargets {
         overflow = high;
     }
 
-    private void weighThin() {
-        long used = 0;
-        long nominal = 0;
-        for (int position = start; position < end; position++) {
-            used += space.term(chunk(position), tier, Term.THIN_USED);
-            nominal += space.term(chunk(position), tier, Term.THIN_NOMINAL);
-        }
-        thinSparsePpm = ChunkLoads.sparsePpm(used, nominal);
-        hasThinData = used > 0;
-    }
-
-    private void collect(final IntPredicate leaves) {
+    private void collect() {
         total = 0;
         highestFloor = 0;
         for (int position = start; position < end; position++) {
-            final int chunk = chunk(position);
-            final BalanceRole role = roleOf(chunk, leaves);
-            final long load = loadOf(chunk, role);
+            final BalanceRole role = inputs.role(position);
+            final long load = load(position);
             roles[position] = role;
-            loads[position] = load;
             targets[position] = role == BalanceRole.LOST || role == BalanceRole.LEAVES ? 0 : load;
             total += load;
             floors[position] = role == BalanceRole.SHARES ? floorOf(position) : 0;
@@ -233,34 +209,12 @@ public final class BalanceTargets {
     }
 
     private long floorOf(final int position) {
-        final long nominal = spaceRows.localBytesOn(chunk(position), tier);
-        if (nominal == 0) {
+        final long local = inputs.local(position);
+        if (local == 0) {
             return 0;
         }
-        final long local = ChunkLoads.stored(nominal, chunkLoads.sparsePpm(chunk(position), tier));
         return Math.min(
-                Math.min(local, loads[position]), ConfigTable.share(capacity(position), LocalChunks.keptPpm(config)));
-    }
-
-    private BalanceRole roleOf(final int chunk, final IntPredicate leaves) {
-        if (chunks.health(chunk) == Health.LOST.value()) {
-            return BalanceRole.LOST;
-        }
-        if (leaves.test(chunk)) {
-            return BalanceRole.LEAVES;
-        }
-        if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0) {
-            return BalanceRole.LEFT_OUT;
-        }
-        return disks.isAiling(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
-    }
-
-    /** A lost chunk measures nothing any more: what is still to be rebuilt of it is what the reports say. */
-    private long loadOf(final int chunk, final BalanceRole role) {
-        return role == BalanceRole.LOST
-                ? space.term(chunk, tier, Term.THICK)
-                        + ChunkLoads.stored(space.term(chunk, tier, Term.THIN_NOMINAL), thinSparsePpm)
-                : chunkLoads.of(chunk, tier, chunkLoads.sparsePpm(chunk, tier), thinSparsePpm);
+                Math.min(local, load(position)), ConfigTable.share(capacity(position), LocalChunks.keptPpm(config)));
     }
 
     /** Bit w of the set stands for extents of w segments. */
@@ -268,10 +222,13 @@ public final class BalanceTargets {
         for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
             int domains = 0;
             double largest = 0;
-            for (int from = start; from < end; from = order.end(from, at)) {
-                final double full = unbound(from, order.end(from, at), highestLevel);
-                domains += full > 0 && mayHoldSegments(from, order.end(from, at)) ? 1 : 0;
-                largest = Math.max(largest, full);
+            for (int from = start, to; from < end; from = to) {
+                to = order.end(from, at);
+                final double full = unbound(from, to, highestLevel);
+                domains += full > 0 && mayHoldSegments(from, to) ? 1 : 0;
+                if (full > largest) {
+                    largest = full;
+                }
             }
             binds[at] = widthSet >>> 2 != 0 && domains > 1;
             if (binds[at]) {
@@ -293,7 +250,7 @@ public final class BalanceTargets {
     private boolean mayHoldSegments(final int from, final int to) {
         boolean may = cluster.level() < RulesLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
         for (int position = from; !may && position < to; position++) {
-            may = targets[position] > 0 && chunkLoads.reported(chunk(position), tier) > 0;
+            may = targets[position] > 0 && inputs.reported(position) > 0;
         }
         return may;
     }
@@ -390,12 +347,16 @@ public final class BalanceTargets {
 
     /** Whether loads change without a move or an allocation. */
     boolean hasThinData() {
-        return hasThinData;
+        return inputs.hasThinData();
     }
 
     /** Whether a domain holds more or less than well spread extents put there. The bounds of the others may be too narrow then. */
     boolean isAnyBoundBroken() {
         return isAnyBoundBroken;
+    }
+
+    PlanInputs inputs() {
+        return inputs;
     }
 
     TargetCorrections corrections() {
@@ -428,12 +389,12 @@ public final class BalanceTargets {
     }
 
     public long capacity(final int position) {
-        return space.capacity(chunk(position), tier);
+        return inputs.capacity(position);
     }
 
     /** As {@link ChunkLoads} has it, by the weights of this moment, bytes. */
     public long load(final int position) {
-        return loads[position];
+        return inputs.load(position);
     }
 
     /** What a chunk keeps because it is local, bytes. */
@@ -458,12 +419,12 @@ public final class BalanceTargets {
     public boolean takesPart(final int position) {
         return roles[position] == BalanceRole.SHARES
                 || roles[position] == BalanceRole.BOUND
-                || (roles[position] == BalanceRole.AILING && targets[position] != loads[position]);
+                || (roles[position] == BalanceRole.AILING && targets[position] != load(position));
     }
 
     /** Whether a chunk should give for its health. */
     boolean isSource(final int position) {
-        return roles[position] == BalanceRole.AILING && targets[position] < loads[position];
+        return roles[position] == BalanceRole.AILING && targets[position] < load(position);
     }
 
     /** Whether a chunk gives for its health, and may then fill others beyond their targets. */
@@ -473,6 +434,6 @@ public final class BalanceTargets {
 
     /** The share of the pool's thin bytes that is not stored, parts per million. */
     long thinSparsePpm() {
-        return thinSparsePpm;
+        return inputs.thinSparsePpm();
     }
 }

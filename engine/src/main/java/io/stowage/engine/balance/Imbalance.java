@@ -1,7 +1,6 @@
 package io.stowage.engine.balance;
 
 import io.stowage.codecs.BalanceRole;
-import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkTable;
@@ -24,8 +23,6 @@ public final class Imbalance {
     private final ChunkTable chunks;
     private final ConfigTable config;
     private final PlanTable plan;
-    private final ChunkLoads loads;
-    private final CandidateIndex index;
 
     private long surplus;
     private long usableSurplus;
@@ -58,20 +55,19 @@ public final class Imbalance {
     private boolean hasJustDrained;
     private boolean canEmptyFailing;
 
-    public Imbalance(final Tables tables, final CandidateIndex index) {
+    public Imbalance(final Tables tables) {
         cluster = tables.cluster;
         steering = tables.steering;
         rules = new BalanceRules(tables);
         chunks = tables.chunks;
         config = tables.config;
         plan = tables.plan;
-        loads = tables.loads;
-        this.index = index;
     }
 
     /** Sums up the targets that were found last. */
     public void of(final BalanceTargets targets) {
-        surplus = usableSurplus = usableLack = toGo = underWay = largestLack = held = segments = 0;
+        surplus = usableSurplus = usableLack = toGo = underWay = largestLack = held = 0;
+        segments = targets.inputs().segments();
         fullestPpm = fullestAfterPpm = offPpm = 0;
         emptiestPpm = emptiestAfterPpm = Integer.MAX_VALUE;
         takingPart = bound = leftOut = 0;
@@ -108,20 +104,20 @@ public final class Imbalance {
     }
 
     private void add(final BalanceTargets targets, final int position) {
-        final int chunk = targets.chunk(position);
+        final PlanInputs inputs = targets.inputs();
         final long load = targets.load(position);
         final long capacity = targets.capacity(position);
         held += load;
-        segments += chunks.segments(chunk, targets.tier());
+        final long loadPpm = ChunkLoads.ppm(load, capacity);
         if (targets.role(position) == BalanceRole.LEAVES && cluster.level() >= RulesLevel.V0_4) {
             maySearch &= load == 0;
             hasJustDrained |= steering.get(SteeringTable.Field.TICK_AT)
-                            - plan.get(chunk, targets.tier(), PlanTable.OfTier.DRAINED_AT)
+                            - plan.get(targets.chunk(position), targets.tier(), PlanTable.OfTier.DRAINED_AT)
                     < rules.tailMs();
         } else if (targets.isLevelled(position)) {
-            maySearch &= index.isEligible(chunk);
-            lowestLevelPpm = Math.min(lowestLevelPpm, ChunkLoads.ppm(load, capacity));
-            highestLevelPpm = Math.max(highestLevelPpm, ChunkLoads.ppm(load, capacity));
+            maySearch &= inputs.isEligible(position);
+            lowestLevelPpm = Math.min(lowestLevelPpm, loadPpm);
+            highestLevelPpm = Math.max(highestLevelPpm, loadPpm);
         }
         if (!targets.takesPart(position)) {
             toGo += load - targets.target(position);
@@ -132,18 +128,19 @@ public final class Imbalance {
         takingPart++;
         bound += targets.role(position) == BalanceRole.BOUND ? 1 : 0;
         surplus += Math.max(0, over);
-        isAllMeasured &= loads.unmeasured(chunk, targets.tier()) == 0;
+        isAllMeasured &= inputs.unmeasured(position) == 0;
         lack += Math.max(0, -over);
         largestLack = Math.max(largestLack, -over);
-        underWay += ChunkLoads.stored(plan.leaving(chunk, targets.tier()), loads.sparsePpm(chunk, targets.tier()));
-        if (index.isEligible(chunk)) {
+        underWay += inputs.underWay(position);
+        if (inputs.isEligible(position)) {
             usableSurplus += Math.max(0, over);
             usableLack += Math.max(0, -over);
         }
-        fullestPpm = Math.max(fullestPpm, ChunkLoads.ppm(load, capacity));
-        emptiestPpm = Math.min(emptiestPpm, ChunkLoads.ppm(load, capacity));
-        fullestAfterPpm = Math.max(fullestAfterPpm, ChunkLoads.ppm(targets.target(position), capacity));
-        emptiestAfterPpm = Math.min(emptiestAfterPpm, ChunkLoads.ppm(targets.target(position), capacity));
+        fullestPpm = Math.max(fullestPpm, loadPpm);
+        emptiestPpm = Math.min(emptiestPpm, loadPpm);
+        final long targetPpm = ChunkLoads.ppm(targets.target(position), capacity);
+        fullestAfterPpm = Math.max(fullestAfterPpm, targetPpm);
+        emptiestAfterPpm = Math.min(emptiestAfterPpm, targetPpm);
     }
 
     /** What a chunk lacks counts only as far as others have too much: the rest comes with a drain or a rebuild. */

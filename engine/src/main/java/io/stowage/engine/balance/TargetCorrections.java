@@ -1,7 +1,6 @@
 package io.stowage.engine.balance;
 
 import io.stowage.codecs.BalanceRole;
-import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
@@ -25,7 +24,6 @@ final class TargetCorrections {
     private final ConfigTable config;
     private final PoolTable pools;
     private final PlanTable plan;
-    private final ChunkLoads loads;
 
     /** By position. */
     private final long[] uncorrected;
@@ -40,7 +38,6 @@ final class TargetCorrections {
         config = tables.config;
         pools = tables.pools;
         plan = tables.plan;
-        loads = tables.loads;
         uncorrected = new long[tables.chunks.capacity()];
     }
 
@@ -77,7 +74,7 @@ final class TargetCorrections {
                 * plan.get(found.chunk(position), found.tier(), Correction.DIRECTION);
         // Thin segments count twice until they are measured, so the run must not end on that.
         return past > 0
-                && loads.unmeasured(found.chunk(position), found.tier()) == 0
+                && found.inputs().unmeasured(position) == 0
                 && past < ConfigTable.share(found.capacity(position), config.value(Setting.BALANCE_START_PPM));
     }
 

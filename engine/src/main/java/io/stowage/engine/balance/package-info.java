@@ -2,7 +2,8 @@
  * What is moved, and when. {@link io.stowage.engine.balance.BalanceTargets} is the planner; the rest runs it and keeps its books.
  *
  * <pre>
- *  each period       BalanceTargets, Imbalance, BalanceRules   what should each chunk hold, how far off is it, does balance run
+ *  each period       PlanInputs                                reads the tables once
+ *                    BalanceTargets, Imbalance, BalanceRules   what should each chunk hold, how far off is it, does balance run
  *                    BalanceSearch, TargetCorrections          learn from refusals which targets cannot be reached
  *                    SpaceForDrains, DrainBounds               make room for a drain that is stuck; say whether it ends
  *                    BalancePlanner                            writes that into the plan

@@ -53,8 +53,8 @@ public final class EmptiestChunks {
         if (!isOpen) {
             isOpen = true;
             tree.clear();
-            for (int position = 0; position < order.count(); position++) {
-                collect(position);
+            for (int i = 0; i < order.count(); i++) {
+                collect(order.inRowOrder(i));
             }
             for (int plane = 0; plane < SpaceClass.TIERS * PLANES; plane++) {
                 tree.raise(plane, order.count());
@@ -68,9 +68,13 @@ public final class EmptiestChunks {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             if (space.capacity(chunk, tier) > 0) {
                 final long load = loads.of(chunk, tier);
-                for (int plane = tier * PLANES; plane < (tier + 1) * PLANES; plane++) {
-                    tree.collect(plane, position, valueOf(plane, chunk, load));
-                }
+                final long value = valueOf(plane(tier, false, false), chunk, load);
+                final boolean gains = gains(chunk, tier, load);
+                final boolean hasSlot = slots.forMoves(chunk) > 0;
+                tree.collect(plane(tier, false, false), position, value);
+                tree.collect(plane(tier, false, true), position, hasSlot ? value : 0);
+                tree.collect(plane(tier, true, false), position, gains ? value : 0);
+                tree.collect(plane(tier, true, true), position, gains && hasSlot ? value : 0);
             }
         }
     }
@@ -110,9 +114,13 @@ public final class EmptiestChunks {
         final boolean isIn = load < capacity
                 && eligibility.takesSegments(chunk, tier)
                 && !disks.isAiling(chunk)
-                && ((plane & GAINS) == 0 || load < plan.get(chunk, tier, OfTier.TARGET))
+                && ((plane & GAINS) == 0 || gains(chunk, tier, load))
                 && ((plane & HAS_SLOT) == 0 || slots.forMoves(chunk) > 0);
         return isIn ? 1 + (long) ((capacity - load) * STEPS / capacity) : 0;
+    }
+
+    private boolean gains(final int chunk, final int tier, final long load) {
+        return load < plan.get(chunk, tier, OfTier.TARGET);
     }
 
     void verify() {

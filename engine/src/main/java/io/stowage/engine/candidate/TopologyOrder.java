@@ -57,6 +57,7 @@ public final class TopologyOrder {
     private final TableBuffer[] intervals = new TableBuffer[LEVELS];
     private final TableBuffer[] signposts = new TableBuffer[LEVELS];
     private final TableBuffer positions;
+    private final int[] inRowOrder;
     private final int[] poolStarts;
     private final int[] domainCounts;
     private final int[] rankOfNode;
@@ -91,6 +92,7 @@ public final class TopologyOrder {
             signposts[level] = memory.allocate(signpost(chunks.capacity()) + (long) Integer.BYTES);
         }
         positions = memory.allocate((long) Integer.BYTES * chunks.capacity());
+        inRowOrder = new int[chunks.capacity()];
         poolStarts = new int[pools + 1];
         domainCounts = new int[LEVELS * pools];
         rankOfNode = new int[nodes.capacity()];
@@ -129,11 +131,31 @@ public final class TopologyOrder {
         while (pool < poolStarts.length) {
             poolStarts[pool++] = count;
         }
+        orderByRow();
         markNodes();
         java.util.Arrays.fill(domainCounts, 0);
         for (int level = ZONE; level >= BRICK; level--) {
             markIntervals(level);
         }
+    }
+
+    private void orderByRow() {
+        System.arraycopy(poolStarts, 0, counts, 0, poolStarts.length);
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.isUsed(chunk)) {
+                inRowOrder[counts[chunks.pool(chunk)]++] = position(chunk);
+            }
+        }
+    }
+
+    /**
+     * The positions of each pool, permuted so that their rows ascend. A pass over a pool's tables in this order reads memory sequentially.
+     *
+     * @param index from the start of a pool to its end.
+     * @return position in the same pool.
+     */
+    public int inRowOrder(final int index) {
+        return inRowOrder[index];
     }
 
     private void rankNodes() {

@@ -62,7 +62,7 @@ final class BalanceQueries {
         this.replies = replies;
         this.index = index;
         this.targets = targets;
-        imbalance = new Imbalance(tables, index);
+        imbalance = new Imbalance(tables);
         rules = new BalanceRules(tables);
         modes = new Modes(tables, replies);
         time = new TimeLeft(tables.cluster);

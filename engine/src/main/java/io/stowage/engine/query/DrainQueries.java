@@ -90,7 +90,7 @@ final class DrainQueries {
         reported = new SpreadSums(tables);
         this.headroom = headroom;
         this.targets = targets;
-        imbalance = new Imbalance(tables, index);
+        imbalance = new Imbalance(tables);
         bounds = new DrainBounds(tables, index, targets);
         time = new TimeLeft(cluster);
         shortfall = new SpreadShortfall(tables, order, targets);

@@ -1,0 +1,198 @@
+package io.stowage.engine.balance;
+
+import io.stowage.codecs.BalanceRole;
+import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkLoads;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.PlanTable;
+import io.stowage.engine.state.PlanTable.OfChunk;
+import io.stowage.engine.state.SpaceRowTable;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Term;
+import java.util.function.IntPredicate;
+
+/**
+ * What a plan needs to know about the chunks of one tier of a pool, by position in the topology. Sizes are bytes.
+ *
+ * <p>A plan passes over the chunks many times in topology order, which would miss the cache in five tables for each chunk. So the tables are
+ * read once, in row order, into 64 bytes for each chunk.
+ */
+final class PlanInputs {
+    private static final int CAPACITY = 0;
+    private static final int LOAD = 1;
+    private static final int UNMEASURED = 2;
+    private static final int REPORTED = 3;
+    private static final int SPARSE_PPM = 4;
+    private static final int UNDER_WAY = 5;
+    private static final int LOCAL = 6;
+    /** The role's ordinal, shifted left; the lowest bit: whether the chunk is eligible. */
+    private static final int STATE = 7;
+
+    private static final int FIELDS = 8;
+    private static final BalanceRole[] ROLES = BalanceRole.values();
+
+    private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
+    private final DiskTable disks;
+    private final PlanTable plan;
+    private final ChunkLoads loads;
+    private final SpaceRowTable spaceRows;
+    private final CandidateIndex index;
+    private final TopologyOrder order;
+    private final long[] values;
+
+    private int tier;
+    private long thinUsed;
+    private long thinNominal;
+    private long thinSparsePpm;
+    private long segments;
+    private boolean hasCopies;
+    private boolean hasUnconfirmedMoves;
+
+    PlanInputs(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        disks = tables.disks;
+        plan = tables.plan;
+        loads = tables.loads;
+        spaceRows = tables.spaceRows;
+        this.index = index;
+        order = index.order();
+        values = new long[chunks.capacity() * FIELDS];
+    }
+
+    /** Reads the positions of a pool; {@code leaves} tests the row of a chunk. */
+    void read(final int start, final int end, final int tierCode, final IntPredicate leaves) {
+        tier = tierCode;
+        thinUsed = thinNominal = segments = 0;
+        hasCopies = hasUnconfirmedMoves = false;
+        boolean needsThinWeight = false;
+        for (int i = start; i < end; i++) {
+            final int position = order.inRowOrder(i);
+            read(position, leaves);
+            needsThinWeight |= dependsOnThinWeight(position);
+        }
+        thinSparsePpm = ChunkLoads.sparsePpm(thinUsed, thinNominal);
+        for (int i = start; needsThinWeight && i < end; i++) {
+            final int position = order.inRowOrder(i);
+            if (dependsOnThinWeight(position)) {
+                values[position * FIELDS + LOAD] = weighedLoad(position);
+            }
+        }
+    }
+
+    private void read(final int position, final IntPredicate leaves) {
+        final int chunk = order.chunk(position);
+        final int at = position * FIELDS;
+        final long sparsePpm = loads.sparsePpm(chunk, tier);
+        final long leaving = plan.leaving(chunk, tier);
+        final long local = spaceRows.localBytesOn(chunk, tier);
+        values[at + CAPACITY] = space.capacity(chunk, tier);
+        values[at + LOAD] = loads.of(chunk, tier, sparsePpm, 0);
+        values[at + UNMEASURED] = loads.unmeasured(chunk, tier);
+        values[at + REPORTED] = loads.reported(chunk, tier);
+        values[at + SPARSE_PPM] = sparsePpm;
+        values[at + UNDER_WAY] = leaving == 0 ? 0 : ChunkLoads.stored(leaving, sparsePpm);
+        values[at + LOCAL] = local == 0 ? 0 : ChunkLoads.stored(local, sparsePpm);
+        values[at + STATE] = (long) roleOf(chunk, leaves).ordinal() << 1 | (index.isEligible(chunk) ? 1 : 0);
+        thinUsed += space.term(chunk, tier, Term.THIN_USED);
+        thinNominal += space.term(chunk, tier, Term.THIN_NOMINAL);
+        segments += chunks.segments(chunk, tier);
+        hasCopies |= loads.arriving(chunk, tier) > 0;
+        hasUnconfirmedMoves |= leaving != 0;
+    }
+
+    private BalanceRole roleOf(final int chunk, final IntPredicate leaves) {
+        if (chunks.health(chunk) == Health.LOST.value()) {
+            return BalanceRole.LOST;
+        }
+        if (leaves.test(chunk)) {
+            return BalanceRole.LEAVES;
+        }
+        if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0) {
+            return BalanceRole.LEFT_OUT;
+        }
+        return disks.isAiling(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
+    }
+
+    /** That weight is known only when the whole pool has been read. */
+    private boolean dependsOnThinWeight(final int position) {
+        return unmeasured(position) != 0 || role(position) == BalanceRole.LOST;
+    }
+
+    /** A lost chunk measures nothing any more: what is still to be rebuilt of it is what the reports say. */
+    private long weighedLoad(final int position) {
+        final int chunk = order.chunk(position);
+        return role(position) == BalanceRole.LOST
+                ? space.term(chunk, tier, Term.THICK)
+                        + ChunkLoads.stored(space.term(chunk, tier, Term.THIN_NOMINAL), thinSparsePpm)
+                : loads.of(chunk, tier, sparsePpm(position), thinSparsePpm);
+    }
+
+    long capacity(final int position) {
+        return values[position * FIELDS + CAPACITY];
+    }
+
+    long load(final int position) {
+        return values[position * FIELDS + LOAD];
+    }
+
+    /** See {@link ChunkLoads#unmeasured}. */
+    long unmeasured(final int position) {
+        return values[position * FIELDS + UNMEASURED];
+    }
+
+    /** See {@link ChunkLoads#reported}. */
+    long reported(final int position) {
+        return values[position * FIELDS + REPORTED];
+    }
+
+    long sparsePpm(final int position) {
+        return values[position * FIELDS + SPARSE_PPM];
+    }
+
+    /** Stored bytes of unconfirmed moves off the chunk. */
+    long underWay(final int position) {
+        return values[position * FIELDS + UNDER_WAY];
+    }
+
+    /** Stored bytes of the chunk's local replicas. */
+    long local(final int position) {
+        return values[position * FIELDS + LOCAL];
+    }
+
+    /** Never {@link BalanceRole#BOUND}, which only the targets can tell. */
+    BalanceRole role(final int position) {
+        return ROLES[(int) (values[position * FIELDS + STATE] >> 1)];
+    }
+
+    boolean isEligible(final int position) {
+        return (values[position * FIELDS + STATE] & 1) != 0;
+    }
+
+    long thinSparsePpm() {
+        return thinSparsePpm;
+    }
+
+    boolean hasThinData() {
+        return thinUsed > 0;
+    }
+
+    /** Of all chunks. */
+    long segments() {
+        return segments;
+    }
+
+    /** Whether space is reserved for a copy to any chunk. */
+    boolean hasCopies() {
+        return hasCopies;
+    }
+
+    boolean hasUnconfirmedMoves() {
+        return hasUnconfirmedMoves;
+    }
+}
