@@ -16,6 +16,9 @@ final class RebalanceCommand extends BenchmarkCommand<RebalanceReport> {
     @Option(names = "--quick", description = "Small clusters and few runs: a smoke test.")
     private boolean quick;
 
+    @Option(names = "--cost-only", description = "Measure only the CPU time of planning and of the state hash.")
+    private boolean costOnly;
+
     @Option(
             names = "--seed",
             defaultValue = "1",
@@ -24,6 +27,6 @@ final class RebalanceCommand extends BenchmarkCommand<RebalanceReport> {
 
     @Override
     RebalanceReport measure(final PrintStream progress) {
-        return RebalanceBenchmark.run(quick, seed, progress);
+        return RebalanceBenchmark.run(quick, costOnly, seed, progress);
     }
 }

@@ -285,6 +285,16 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
+     * Creates a hash that reads this engine's tables in slices.
+     *
+     * @param sliceBytes a positive multiple of 8; it affects the value.
+     * @return a hash that has not begun.
+     */
+    public SlicedStateHash slicedStateHash(final int sliceBytes) {
+        return new SlicedStateHash(tables, this::timestampMs, sliceBytes);
+    }
+
+    /**
      * Hands out a snapshot of all there is at the current position.
      *
      * @param sink to take its bytes, in order.

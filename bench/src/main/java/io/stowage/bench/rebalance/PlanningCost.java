@@ -7,6 +7,7 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Sessions;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.rebalance.RebalanceReport.Cost;
+import io.stowage.bench.rebalance.RebalanceReport.HashCost;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
@@ -19,6 +20,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Limits;
+import io.stowage.engine.SlicedStateHash;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
@@ -68,7 +70,14 @@ final class PlanningCost implements AutoCloseable {
     }
 
     private record Period(
-            long planNs, long walksNs, long indexNs, long longestNs, long moveNs, long floorNs, long garbageBytes) {}
+            long planNs,
+            long walksNs,
+            long indexNs,
+            long longestNs,
+            long moveNs,
+            long tickNs,
+            long floorNs,
+            long garbageBytes) {}
 
     /** While balancing, the last hundredth of the chunks is empty, so that all others have something to give. */
     private PlanningCost(final int chunks, final State state) {
@@ -102,10 +111,41 @@ final class PlanningCost implements AutoCloseable {
                     Numbers.median(all, Period::walksNs) / 1e6,
                     Numbers.median(all, Period::indexNs) / 1e6,
                     Numbers.median(all, Period::longestNs) / 1e6,
+                    Numbers.median(all, Period::tickNs) / 1e6,
                     Numbers.median(all, Period::floorNs) / 1e6,
                     Numbers.median(all, Period::moveNs) / 1e3,
                     (long) Numbers.median(all, Period::garbageBytes));
         }
+    }
+
+    /** The state hash of the same cluster: all at once, as below feature level 4, and in slices. */
+    static HashCost ofHash(final int chunks, final int rounds) {
+        try (PlanningCost cost = new PlanningCost(chunks, State.IDLE)) {
+            final List<HashCost> all = IntStream.range(0, 2 * rounds)
+                    .mapToObj(round -> cost.hash())
+                    .toList()
+                    .subList(rounds, 2 * rounds);
+            return new HashCost(
+                    Numbers.median(all, HashCost::wholeMs),
+                    all.getLast().slices(),
+                    Numbers.median(all, HashCost::sliceMs));
+        }
+    }
+
+    private HashCost hash() {
+        long startNs = threads.getCurrentThreadCpuTime();
+        floorRows[2] = local.engine().stateHash();
+        final long wholeNs = threads.getCurrentThreadCpuTime() - startNs;
+        final SlicedStateHash sliced = local.engine().slicedStateHash(SlicedStateHash.SLICE_BYTES);
+        long longestNs = 0;
+        int slices = 0;
+        for (boolean isComplete = false; !isComplete; slices++) {
+            local.tick(SlicedStateHash.PAUSE_MS);
+            startNs = threads.getCurrentThreadCpuTime();
+            isComplete = slices == 0 ? sliced.begin() : sliced.advance();
+            longestNs = Math.max(longestNs, threads.getCurrentThreadCpuTime() - startNs);
+        }
+        return new HashCost(wholeNs / 1e6, slices, longestNs / 1e6);
     }
 
     private void report(final Sender manager) {
@@ -150,7 +190,21 @@ final class PlanningCost implements AutoCloseable {
         walksNs += beat(0, (HEARTBEATS - 1) * MANAGERS);
         endAll();
         final long garbageBytes = threads.getCurrentThreadAllocatedBytes() - garbageBefore;
-        return new Period(planNs, walksNs, indexNs, Math.max(longestNs, indexNs), moveNs, floor(), garbageBytes);
+        return new Period(
+                planNs,
+                walksNs,
+                indexNs,
+                Math.max(longestNs, indexNs),
+                moveNs,
+                tickWithoutPlan(),
+                floor(),
+                garbageBytes);
+    }
+
+    private long tickWithoutPlan() {
+        final long startNs = threads.getCurrentThreadCpuTime();
+        local.tick(1);
+        return threads.getCurrentThreadCpuTime() - startNs;
     }
 
     private long beat(final int first, final int count) {

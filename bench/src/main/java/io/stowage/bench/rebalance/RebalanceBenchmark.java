@@ -13,12 +13,17 @@ public final class RebalanceBenchmark {
     private RebalanceBenchmark() {}
 
     /** Runs all; a seed gives the same figures each time, but for the cost. */
-    public static RebalanceReport run(final boolean isQuick, final long seed, final PrintStream progress) {
+    public static RebalanceReport run(
+            final boolean isQuick, final boolean isCostOnly, final long seed, final PrintStream progress) {
         // First, while the compiler has seen nothing but this cluster.
         progress.println("the cost of a period");
         final List<Cost> cost = Stream.of(PlanningCost.State.values())
                 .map(state -> PlanningCost.of(isQuick ? 200 : 10_000, state, isQuick ? 2 : 20))
                 .toList();
+        final RebalanceReport.HashCost hash = PlanningCost.ofHash(isQuick ? 200 : 10_000, isQuick ? 2 : 10);
+        if (isCostOnly) {
+            return new RebalanceReport(RebalanceReport.Targets.OURS, List.of(), List.of(), cost, hash);
+        }
         final List<Balance> balance = new BalanceRuns(isQuick, seed).run(progress);
         progress.println("ranges for the end");
         final List<Ranges> ranges = List.of(
@@ -26,6 +31,6 @@ public final class RebalanceBenchmark {
                 RangeRuns.run(true, true, isQuick, seed),
                 RangeRuns.run(false, false, isQuick, seed),
                 RangeRuns.run(false, true, isQuick, seed));
-        return new RebalanceReport(Targets.OURS, balance, ranges, cost);
+        return new RebalanceReport(Targets.OURS, balance, ranges, cost, hash);
     }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a run of the benchmark showed. */
-public record RebalanceReport(Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost)
-        implements Report {
+public record RebalanceReport(
+        Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost, HashCost hash) implements Report {
     /** What the engine is to keep. Besides: nothing moves twice or while idle, no extent loses spread, and there is no garbage. */
     public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
         static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
@@ -69,6 +69,7 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
      * @param walksMs  of all heartbeats, some of which walk the extent managers' rows.
      * @param indexMs  of the first move after a plan, which sorts the chunks by how empty they are.
      * @param sliceMs  of the longest single command among these.
+     * @param tickMs   of a tick that does not plan.
      * @param floorMs  to read a line of the cache for each row.
      * @param moveUs   of each further move: asked for, granted and ended.
      */
@@ -81,9 +82,23 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
             double walksMs,
             double indexMs,
             double sliceMs,
+            double tickMs,
             double floorMs,
             double moveUs,
             long garbageBytes) {}
+
+    /**
+     * Processor time of the members' state hash: medians.
+     *
+     * @param wholeMs in one step, as below feature level 4.
+     * @param sliceMs of the longest slice.
+     */
+    public record HashCost(double wholeMs, int slices, double sliceMs) {
+        private String text() {
+            return "state hash: " + Numbers.format("%.2f", wholeMs) + " ms in one step; the longest of " + slices
+                    + " slices takes " + Numbers.format("%.2f", sliceMs) + " ms";
+        }
+    }
 
     private record Row(
             String title, BalanceOutcome outcome, @Nullable Long idleBytes) {}
@@ -97,7 +112,8 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
 
     @Override
     public String text() {
-        return balanceText() + "\n\n" + rangesText() + "\n\n" + costText();
+        return (balance.isEmpty() ? "" : balanceText() + "\n\n" + rangesText() + "\n\n") + costText() + "\n\n"
+                + hash.text();
     }
 
     private String balanceText() {
@@ -162,6 +178,7 @@ public record RebalanceReport(Targets targets, List<Balance> balance, List<Range
                 .column("walks", "%.2f", Cost::walksMs)
                 .column("first move", "%.2f", Cost::indexMs)
                 .column("longest slice", "%.2f", Cost::sliceMs)
+                .column("other ticks", "%.2f", Cost::tickMs)
                 .column("us a move", "%.1f", Cost::moveUs)
                 .column("garbage, B", Cost::garbageBytes)
                 .verdict("", each -> each.periodMs <= targets.periodMs && each.garbageBytes == 0)

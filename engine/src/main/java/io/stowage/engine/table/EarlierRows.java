@@ -25,8 +25,8 @@ final class EarlierRows extends Access<DirectBuffer> {
         this.stride = stride;
     }
 
-    long hash(final DirectBuffer table, final int rows, final long seed) {
-        return LongHashFunction.xx3(seed).hash(table, this, 0, headerLength + (long) rowLength * rows);
+    long hash(final DirectBuffer table, final int offset, final int length, final long seed) {
+        return LongHashFunction.xx3(seed).hash(table, this, offset, length);
     }
 
     void handTo(final DirectBuffer table, final int rows, final SnapshotSink sink) {

@@ -165,9 +165,14 @@ public abstract class RowTable {
 
     /** Hash over {@link #usedLength} bytes, XXH3. */
     public final long hash(final long seed, final int level) {
+        return hash(seed, level, 0, usedLength(level));
+    }
+
+    /** Hash over a part of these bytes; offset and length are multiples of 8. */
+    public final long hash(final long seed, final int level, final int offset, final int length) {
         return rowLength(level) == stride
-                ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset(), usedLength(level))
-                : earlier(level).hash(buffer, highWater(), seed);
+                ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset() + offset, length)
+                : earlier(level).hash(buffer, offset, length, seed);
     }
 
     /** Hands the used bytes to a snapshot. */

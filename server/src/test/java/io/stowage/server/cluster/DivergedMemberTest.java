@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.Aeron;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.engine.Limits;
+import io.stowage.engine.SlicedStateHash;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.ServerCounter;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.service.DoctoredSnapshot;
@@ -191,6 +195,62 @@ class DivergedMemberTest {
         return cluster.context(id).hashIntervalBytes(0);
     }
 
+    @Test
+    void shouldAgreeOnAStateOfSeveralSlicesThatChangesWhileAMemberRestarts() {
+        try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
+            for (int id = 0; id < MEMBERS; id++) {
+                cluster.start(id, cluster.context(id).limits(Limits.defaults()));
+            }
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                // given
+                client.awaitUntil(() -> level(client) == RulesLevel.NEWEST, "the level does not rise");
+                // A chunk takes more than 512 bytes.
+                while (registered < 2 * SlicedStateHash.SLICE_BYTES / 512) {
+                    registerChunk(client);
+                }
+                final ClusterMember leader = cluster.awaitLeader();
+                final int away = (leader.memberId() + 1) % MEMBERS;
+                cluster.await(leader::takeSnapshot, "no snapshot was begun");
+                cluster.await(() -> cluster.member(away).snapshotCount() > 0, "no snapshot was made");
+
+                // when
+                cluster.stop(away);
+                registerChunk(client);
+                cluster.start(away, cluster.context(away).limits(Limits.defaults()));
+
+                // then
+                try (Aeron aeron = connect(cluster, away)) {
+                    cluster.await(
+                            () -> {
+                                registerChunk(client);
+                                return counter(aeron, ServerCounter.STATE_HASHES_AGREED) >= 5;
+                            },
+                            "the members do not agree");
+                }
+            }
+        }
+    }
+
+    private static int level(final RawClusterClient client) {
+        client.send(client.frames.statusQuery());
+        return new StatusReplyDecoder()
+                .wrapAndApplyHeader(client.await(StatusReplyDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder())
+                .level();
+    }
+
+    /** Wraps around before limits.chunks is reached. */
+    private void registerChunk(final RawClusterClient client) {
+        final int number = registered++ % 10_000;
+        assertThat(client.insist(() -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))
+                .isEqualTo(ResultCode.OK);
+    }
+
+    private static Aeron connect(final TestCluster cluster, final int id) {
+        return Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(cluster.member(id).aeronDirectoryName())
+                .errorHandler(toldByTheCluster -> {}));
+    }
+
     private void registerNodes(final RawClusterClient client) {
         for (int i = 0; i < NODES; i++) {
             registered++;
@@ -201,9 +261,7 @@ class DivergedMemberTest {
     }
 
     private static void awaitAgreement(final TestCluster cluster, final int id) {
-        try (Aeron aeron = Aeron.connect(new Aeron.Context()
-                .aeronDirectoryName(cluster.member(id).aeronDirectoryName())
-                .errorHandler(toldByTheCluster -> {}))) {
+        try (Aeron aeron = connect(cluster, id)) {
             cluster.await(
                     () -> counter(aeron, ServerCounter.STATE_HASHES_AGREED) > 0,
                     "member " + id + " saw no majority with its state");

@@ -74,10 +74,13 @@ final class ShowConfig implements Runnable {
         settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
         return new Listing<>(
                 List.of(Key.values()),
-                key -> Json.object("key", key.path(), "value", settings.effectiveText(key), "source", settings.source(key)),
+                key -> Json.object(
+                        "key", key.path(), "value", settings.effectiveText(key), "source", settings.source(key)),
                 List.of(
                         Column.word("KEY", Key::path),
-                        Column.word("VALUE", key -> settings.effectiveText(key).isEmpty() ? "-" : settings.effectiveText(key)),
+                        Column.word(
+                                "VALUE",
+                                key -> settings.effectiveText(key).isEmpty() ? "-" : settings.effectiveText(key)),
                         Column.word("SOURCE", settings::source)),
                 "");
     }

@@ -6,6 +6,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
+import io.stowage.engine.SlicedStateHash;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
@@ -17,7 +18,7 @@ import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 
 /**
- * Holds this member's state against the others'. The hash of the state is taken by each member at the same positions, with the first entry
+ * Holds this member's state against the others'. The {@link SlicedStateHash} is begun by each member at the same positions, with the first entry
  * of each term and where a multiple of the interval is crossed, and told to all through the log. A member that finds another hash than a majority has a state that is not
  * the log's: it stops, and leaves a mark. A member that has joined has all compare at the next entry. With its hash each tells to which level of the rules it agrees;
  * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.RulesUpgrade}). Belongs to the service's thread.
@@ -40,11 +41,16 @@ public final class StateHashes {
     private final StateHashPublisher hashPublisher;
     private final Engine engine;
     private final ClusterReplies replies;
+    private final SlicedStateHash state;
     private final StateHashVotes votes;
     private final AgreedLevels levels;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberStateHashDecoder vote = new MemberStateHashDecoder();
     private long nextPosition = Long.MAX_VALUE;
+    private long begunPosition;
+    /** Whether the next comparison replaces one that is running. Those of the interval do not, or a short one would let none end. */
+    private boolean isUrgent;
+
     private boolean isJoining;
     /** Whether the log has come to where this member speaks: the rules of before are no longer anybody's, and a member that was stopped for its own may have theirs now. */
     private boolean hasArrived;
@@ -61,6 +67,7 @@ public final class StateHashes {
         this.hashPublisher = hashPublisher;
         this.engine = engine;
         this.replies = replies;
+        this.state = engine.slicedStateHash(SlicedStateHash.SLICE_BYTES);
         this.levels = new AgreedLevels(ctx.members().size());
         this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), ctx.rulesHash());
     }
@@ -69,14 +76,19 @@ public final class StateHashes {
     public void beginTerm(final long position) {
         votes.beginTerm();
         if (ctx.members().size() > 1) {
-            nextPosition = position;
+            compareAt(position);
         }
     }
 
     /** This member has its state, and joins with the next entry. */
     public void join() {
         isJoining = true;
-        nextPosition = JOINED;
+        compareAt(JOINED);
+    }
+
+    private void compareAt(final long position) {
+        nextPosition = position;
+        isUrgent = true;
     }
 
     private void waitForNext(final long position) {
@@ -90,16 +102,26 @@ public final class StateHashes {
      * compared. On the hot path.
      */
     public void onPosition(final long position) {
-        if (position >= nextPosition) {
-            if (isJoining) {
-                isJoining = false;
-                hashPublisher.tell(JOINED, 0, agreedLevel());
-            }
-            waitForNext(position);
-            final long hash = engine.stateHash() ^ engine.position() * POSITION_FACTOR;
-            votes.open(position, hash);
-            hashPublisher.tell(position, hash, agreedLevel());
+        if (position >= nextPosition ? onDue(position) : state.advance()) {
+            final long hash = state.value() ^ engine.position() * POSITION_FACTOR;
+            votes.open(begunPosition, hash);
+            hashPublisher.tell(begunPosition, hash, agreedLevel());
         }
+    }
+
+    /** Whether a hash is complete afterwards. */
+    private boolean onDue(final long position) {
+        if (isJoining) {
+            isJoining = false;
+            hashPublisher.tell(JOINED, 0, agreedLevel());
+        }
+        waitForNext(position);
+        if (state.isRunning() && !isUrgent) {
+            return state.advance();
+        }
+        isUrgent = false;
+        begunPosition = position;
+        return state.begin();
     }
 
     private int agreedLevel() {
@@ -144,7 +166,7 @@ public final class StateHashes {
         hasArrived |= speaker == ctx.memberId() && hashPublisher.hasSaid(correlationId);
         final long position = vote.position();
         if (position == JOINED) {
-            nextPosition = JOINED;
+            compareAt(JOINED);
             return;
         }
         final long hash = vote.hash();

@@ -1,0 +1,88 @@
+package io.stowage.engine;
+
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import java.util.function.LongSupplier;
+
+/**
+ * The hash that members compare. From feature level 4 on it reads the tables in slices, with log entries applied in between.
+ *
+ * <p>It therefore describes no single state. But the log alone decides after which entry each slice is read, so engines that begin at the
+ * same entry get the same value, unless their tables differ. Below level 4 it is {@link Engine#stateHash}, which older members compute.
+ * Its progress is not part of the state.
+ */
+public final class SlicedStateHash {
+    /** Less than a millisecond of work. */
+    public static final int SLICE_BYTES = 1 << 20;
+
+    /** Log time between slices, so that a queue of commands does not wait for all of them. */
+    public static final long PAUSE_MS = 10;
+
+    private final Tables tables;
+    private final LongSupplier timestampMs;
+    private final int sliceBytes;
+    private boolean isRunning;
+    private long hash;
+    private int table;
+    private int offset;
+    private long slicedAtMs;
+
+    SlicedStateHash(final Tables tables, final LongSupplier timestampMs, final int sliceBytes) {
+        this.tables = tables;
+        this.timestampMs = timestampMs;
+        this.sliceBytes = sliceBytes;
+    }
+
+    /** Starts over, and reads the first slice. True if that completes the hash. */
+    public boolean begin() {
+        if (tables.cluster.level() < RulesLevel.V0_4) {
+            isRunning = false;
+            hash = tables.hash();
+            return true;
+        }
+        hash = 0;
+        table = 0;
+        offset = 0;
+        return slice();
+    }
+
+    /** To be called after each entry; reads a slice if one is due. True if that completes the hash. */
+    public boolean advance() {
+        // Log time may go backwards.
+        return isRunning && Math.abs(timestampMs.getAsLong() - slicedAtMs) >= PAUSE_MS && slice();
+    }
+
+    /** Whether it has begun, and is not complete. */
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    /** The hash, once it is complete. */
+    public long value() {
+        return hash;
+    }
+
+    private boolean slice() {
+        final int level = tables.cluster.level();
+        int budget = sliceBytes;
+        while (budget > 0 && table < tables.facts.size()) {
+            final RowTable rows = tables.facts.get(table);
+            // A table may have shrunk since the last slice.
+            final int left = rows.isPartOf(level) ? Math.max(0, rows.usedLength(level) - offset) : 0;
+            final int length = Math.min(left, budget);
+            if (length > 0) {
+                hash = rows.hash(hash, level, offset, length);
+            }
+            budget -= length;
+            offset += length;
+            if (length == left) {
+                table++;
+                offset = 0;
+            }
+        }
+        slicedAtMs = timestampMs.getAsLong();
+        isRunning = table < tables.facts.size();
+        return !isRunning;
+    }
+}
