@@ -72,6 +72,7 @@ public final class ServerProcess implements AutoCloseable {
         command.addAll(machineOptions);
         command.add(main);
         command.addAll(List.of(args));
+        DriverLeftovers.deleteOld();
         try {
             return new ServerProcess(
                     new ProcessBuilder(command).redirectErrorStream(true).start());
@@ -104,6 +105,7 @@ public final class ServerProcess implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+        DriverLeftovers.onEnd(process.pid());
         return process.exitValue();
     }
 
@@ -168,6 +170,7 @@ public final class ServerProcess implements AutoCloseable {
     public void close() {
         // What it has open goes with the process, not with the signal.
         process.destroyForcibly().onExit().join();
+        DriverLeftovers.onEnd(process.pid());
     }
 
     private void signal(final String name) {

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,11 +44,12 @@ class ClusterSnapshotTest {
 
     /** On a busy machine the member may answer too late, and an operator tries again. */
     private static String snapshot(final String directory) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
         Cli.Result result;
         do {
             result = Cli.run("cluster", "snapshot", "--dir", directory);
             assertThat(result.err()).doesNotContain("SNAPSHOT", "could not save");
-        } while (!result.err().isEmpty());
+        } while (!result.err().isEmpty() && System.nanoTime() - deadlineNs < 0);
         return result.text();
     }
 
