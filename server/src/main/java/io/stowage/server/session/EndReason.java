@@ -23,6 +23,8 @@ public enum EndReason {
             Reason.NONE,
             "the session timed out; connect again, and send SessionKeepAlive when idle"),
 
+    /** A new leader has timed out a session that it took over. */
+    NOT_RESUMED(ResultCode.CONFLICT, Reason.NONE, "the leader has restarted, or the session timed out; connect again"),
     /** The client's publication is gone. */
     IMAGE_LOST(ResultCode.CONFLICT, Reason.NONE, "the client's publication is gone"),
 

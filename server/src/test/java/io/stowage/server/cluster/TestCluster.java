@@ -3,6 +3,7 @@ package io.stowage.server.cluster;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.stowage.client.SessionContext;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.faults.FreePorts;
@@ -199,6 +200,11 @@ public final class TestCluster implements AutoCloseable {
         } finally {
             driver.close();
         }
+    }
+
+    /** Settings of an SDK session over Aeron. */
+    SessionContext session() {
+        return new SessionContext().channel("cluster:" + endpoints).aeronDirectoryName(driver.aeronDirectoryName());
     }
 
     /** Where chunks speak to the members in datagrams. */

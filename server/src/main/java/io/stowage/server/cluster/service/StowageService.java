@@ -43,6 +43,7 @@ import io.stowage.server.cluster.session.Principal;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.ingress.RequestScreen;
 import io.stowage.server.session.Authorisation;
+import io.stowage.server.session.SessionEventFrame;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.util.Objects;
 import java.util.UUID;
@@ -125,7 +126,16 @@ public final class StowageService implements ClusteredService {
             cluster = started;
             final MemberDoor door = host.door();
             final ClusterReplies begun = new ClusterReplies(
-                    started, sessions, ctx.sessions(), door == null ? null : door.link(), host.errorHandler());
+                    started,
+                    sessions,
+                    ctx.sessions(),
+                    door == null ? null : door.link(),
+                    new SessionEventFrame(
+                            ctx.clusterId().getMostSignificantBits(),
+                            ctx.clusterId().getLeastSignificantBits(),
+                            ctx.memberId(),
+                            ctx.maxCommandBytes()),
+                    host.errorHandler());
             replies = begun;
             handshake =
                     new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), ctx.maxCommandBytes(), begun);
@@ -250,7 +260,7 @@ public final class StowageService implements ClusteredService {
             final ClusterSession session = sessions.byId(client.id());
             if (session != null) {
                 apply(timestamp, hostFrames.sessionClosed(LogSession.ofStream(session, engine.level())));
-                replies().onClosed(session);
+                replies().onClosed(session, closeReason);
                 sessions.remove(session);
             }
         } catch (final RuntimeException | Error e) {

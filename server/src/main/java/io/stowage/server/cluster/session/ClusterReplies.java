@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.session;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.Cluster;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
@@ -14,6 +15,7 @@ import io.stowage.server.session.ReplyChannel;
 import io.stowage.server.session.ReplyMemory;
 import io.stowage.server.session.ResponseChannel;
 import io.stowage.server.session.SessionContext;
+import io.stowage.server.session.SessionEventFrame;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -36,6 +38,7 @@ public final class ClusterReplies implements ReplySink {
     private final RefusalFrame refusal = new RefusalFrame();
     private final Cluster cluster;
     private final Aeron aeron;
+    private final CloseNotices closeNotices;
     private boolean isLeading;
     private long leadershipTermId;
     private long timestampMs;
@@ -48,9 +51,11 @@ public final class ClusterReplies implements ReplySink {
             final ClusterSessions sessions,
             final SessionContext settings,
             final @Nullable DatagramLink chunks,
+            final SessionEventFrame event,
             final ErrorHandler errorHandler) {
         this.cluster = cluster;
         this.aeron = cluster.aeron();
+        this.closeNotices = new CloseNotices(aeron, event);
         this.sessions = sessions;
         this.settings = settings;
         this.chunks = chunks;
@@ -62,6 +67,7 @@ public final class ClusterReplies implements ReplySink {
     public void lead() {
         isLeading = true;
         for (int i = 0; i < sessions.size(); i++) {
+            sessions.at(i).inherit();
             connect(sessions.at(i));
         }
     }
@@ -99,8 +105,14 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    public void onClosed(final ClusterSession session) {
-        disconnect(session);
+    public void onClosed(final ClusterSession session, final CloseReason reason) {
+        final ReplyChannel replies = session.replies();
+        if (replies != null && reason == CloseReason.TIMEOUT && session.isInherited()) {
+            closeNotices.add(session.id(), replies);
+            session.unanswered();
+        } else {
+            disconnect(session);
+        }
         if (attended.remove(session)) {
             session.attended(false);
         }
@@ -128,7 +140,7 @@ public final class ClusterReplies implements ReplySink {
 
     /** Publications that are there now, and frames that waited. */
     public int work() {
-        int workCount = 0;
+        int workCount = closeNotices.work();
         for (int i = attended.size() - 1; i >= 0; i--) {
             final ClusterSession session = attended.get(i);
             workCount += advance(session);

@@ -38,6 +38,7 @@ public final class ClusterSession implements Speaker {
     private @Nullable ReplyChannel replies;
     private boolean attended;
     private boolean mustEnd;
+    private boolean isInherited;
 
     public ClusterSession(final ClientSession client, final Principal principal) {
         this.client = client;
@@ -113,6 +114,15 @@ public final class ClusterSession implements Speaker {
         replies = begun;
         mustEnd = false;
         return begun;
+    }
+
+    /** This member has become the leader while the session existed. */
+    void inherit() {
+        isInherited = true;
+    }
+
+    boolean isInherited() {
+        return isInherited;
     }
 
     /** Answers it no longer. */
