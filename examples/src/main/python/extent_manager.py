@@ -220,7 +220,8 @@ class ExtentManager:
                 "emHeartbeat", reportsSpread=True, needsRecover=bool(work["rebuild"]), missingAtRisk=2 * missing[1],
                 missingOneLeft=missing[2], unrecoverable=REPLICAS * missing[0],
             )  # fmt: skip
-            self.report_spread(work)
+            if self.safety_version:  # 0 below feature level 4
+                self.report_spread(work)
             done = [self.reposition(cause, segments[:BATCH]) for cause, segments in work.items() if segments]
             if len(self.extents) < wanted:
                 done.append(self.allocate(min(wanted - len(self.extents), 1024)))
@@ -242,6 +243,8 @@ def main() -> None:
     parser.add_argument("--data", required=True, type=Path, help="the directory for the extent table and the replicas")
     parser.add_argument("--extents", type=int, default=12, help="how many extents to keep")
     options = parser.parse_args()
+    if options.em < 1 or not options.ca.is_file() or not options.secrets.is_file():
+        parser.error("--em must be at least 1, and --ca and --secrets must be files")
     manager = ExtentManager(Cluster(options.members.split(","), options.ca, options.secrets), options.em, options.data)
     while True:
         try:

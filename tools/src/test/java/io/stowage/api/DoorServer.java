@@ -20,6 +20,7 @@ import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -98,6 +99,27 @@ final class DoorServer implements AutoCloseable {
         context.media().livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
         context.sessions().maxSessions(64);
         return context;
+    }
+
+    static HttpsLimits limits(
+            final int requests,
+            final int listingBytes,
+            final int sessions,
+            final Duration idle,
+            final Duration patience) {
+        final HttpsLimits usual = HttpsLimits.USUAL;
+        return new HttpsLimits(
+                usual.bodyBytes(),
+                requests,
+                usual.bufferedBytes(),
+                listingBytes,
+                sessions,
+                idle,
+                usual.keys(),
+                usual.keptBytes(),
+                usual.keptFor(),
+                patience,
+                Duration.ofMinutes(5));
     }
 
     static String bearer(final Secrets secrets, final Role role) {

@@ -698,22 +698,8 @@ class HttpsDoorTest {
             final int sessions,
             final Duration idle,
             final Duration patience) {
-        final HttpsLimits usual = HttpsLimits.USUAL;
-        server.replace(host -> new HttpsDoor(
-                host,
-                "",
-                new HttpsLimits(
-                        usual.bodyBytes(),
-                        requests,
-                        usual.bufferedBytes(),
-                        listingBytes,
-                        sessions,
-                        idle,
-                        usual.keys(),
-                        usual.keptBytes(),
-                        usual.keptFor(),
-                        patience,
-                        LONG)));
+        server.replace(
+                host -> new HttpsDoor(host, "", DoorServer.limits(requests, listingBytes, sessions, idle, patience)));
     }
 
     /** With so little patience the door may cut off a caller that is only on a slow machine: that one tries again. */

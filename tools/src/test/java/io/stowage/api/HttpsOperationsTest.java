@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -39,6 +41,11 @@ import uk.co.real_logic.sbe.ir.Signal;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 class HttpsOperationsTest {
+    /** On node 4, without keepalives. They take more than one page of a listing. */
+    private static final int MANY_CHUNKS = 500;
+
+    private static final Duration LONG = Duration.ofMinutes(5);
+
     private final Secrets secrets = Secrets.generate(new SecureRandom());
     private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
     private final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
@@ -57,6 +64,9 @@ class HttpsOperationsTest {
         server = new DoorServer(data, authority, authority.server());
         try (RawHttps door = connect()) {
             DoorServer.fill(door, operator, agent);
+            for (int port = 1; port <= MANY_CHUNKS; port++) {
+                door.postTo("/v1/registerChunk", "{\"ip\":\"10.0.0.4\",\"port\":" + port + "}", agent);
+            }
         }
         DoorServer.await(() -> get("/v1/stopLock", operator).status() == 200);
         succeed("connectEm", "{'em':1}", manager);
@@ -73,18 +83,18 @@ class HttpsOperationsTest {
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'bytes':'1'}] | 400 | rows[1].bytes
             reportSpace | 'rows':[OK,{ROW}] | 400 | rows[1].chunk
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'size':1}] | 400 | rows[1].size
-            reportSpace | 'rows':[OK,{ROW,'chunk':99}] | 404 | rows[1].chunk
+            reportSpace | 'rows':[OK,{ROW,'chunk':9999}] | 404 | rows[1].chunk
             reportSpace | 'rows':[OK,{ROW,'chunk':1,'priority':'PRIORITIZED'},OK] | 400 | rows[2].chunk
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'segments':1}] | 400 | rows[1].segments
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'rxBytes':5}] | 400 | rows[1].rxBytes
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'segments':1,'bytes':1000000000000000000}] | 400 | rows[1].bytes
             removeExtents | 'rows':[{ROW,'chunk':2,'segments':1,'bytes':7}] | 409 | rows[0].bytes
-            freeForAllocation | ROW,'segmentBytes':1,'chunks':[99] | 404 | chunks[0]
+            freeForAllocation | ROW,'segmentBytes':1,'chunks':[9999] | 404 | chunks[0]
             reserveForAllocation | 'items':[{ROW,'replicas':1},{ROW,'replicas':0}] | 200 | items[1].replicas
             reserveForAllocation | 'items':[{ROW,'replicas':1,'extents':0}] | 400 | items[0].extents
             reserveForAllocation | 'items':[{ROW,'replicas':1,'pool':9}] | 409 | items[0].pool
-            reserveForAllocation | 'items':[{ROW,'replicas':4}] | 507 | items[0]
-            reserveForReposition | 'kind':'RECOVER','items':[{ROW,'replicas':3,'replace':1,'sources':[2,99]}] | 404 | items[0].sources[1]
+            reserveForAllocation | 'items':[{ROW,'replicas':5}] | 507 | items[0]
+            reserveForReposition | 'kind':'RECOVER','items':[{ROW,'replicas':3,'replace':1,'sources':[2,9999]}] | 404 | items[0].sources[1]
             """)
     void shouldNameTheFieldAndTheRow(final String command, final String fields, final int status, final String field) {
         final String body = ("{'em':1,'version':1," + fields + "}")
@@ -210,6 +220,37 @@ class HttpsOperationsTest {
     }
 
     @Test
+    void shouldPageManyEventsUntilTheyAreTooOld() {
+        final String beginning = cursor();
+        toggleMaintenance(4);
+
+        final List<JsonNode> changes = new ArrayList<>();
+        int pages = 0;
+        for (String cursor = beginning; changes.size() < 4 * MANY_CHUNKS; pages++) {
+            final JsonNode page =
+                    get("/v1/events?waitMs=60000&" + cursor, manager).json();
+            changes.addAll(page.findParents("isolation"));
+            cursor = cursorOf(page);
+        }
+        assertThat(pages).isGreaterThan(1);
+        assertThat(new HashSet<>(changes)).hasSize(4 * MANY_CHUNKS).hasSameSizeAs(changes);
+
+        toggleMaintenance(2 * Math.ceilDiv(EventHistory.CAPACITY, 2 * MANY_CHUNKS));
+        assertThat(get("/v1/events?" + beginning, manager).verdict()).isEqualTo("410 RESYNC");
+    }
+
+    @Test
+    void shouldCountOnlyTheKeptRowsOfAListing() {
+        server.replace(host -> new HttpsDoor(host, "", DoorServer.limits(32, 1_000, 16, LONG, LONG)));
+        try {
+            assertThat(get("/v1/chunks", manager).status()).isEqualTo(422);
+            assertThat(chunks("health=HEALTHY")).containsExactly(1, 2, 3);
+        } finally {
+            server.restore();
+        }
+    }
+
+    @Test
     void shouldEndAPageBetweenTwoEntries() {
         final List<Event> events = IntStream.range(0, 2 * EventFeed.PAGE_EVENTS)
                 .mapToObj(i -> new Event(new Cursor(i / 7, 0), Role.CHUNK, 0, new UnsafeBuffer(new byte[1])))
@@ -232,6 +273,14 @@ class HttpsOperationsTest {
                                     + tokens.getFirst().encodedLength())
                             .isLessThanOrEqualTo(EventHistory.MAX_FRAME_BYTES);
                 });
+    }
+
+    private void toggleMaintenance(final int times) {
+        for (int i = 0; i < times; i++) {
+            assertThat(post("maintenance", "{'node':4,'on':" + (i % 2 == 0) + "}", operator)
+                            .status())
+                    .isEqualTo(200);
+        }
     }
 
     /** A command is answered just before its events are visible. A query is answered after that. */
